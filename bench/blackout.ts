@@ -13,7 +13,7 @@ export interface BlackoutRun {
   readonly world: World;
 }
 
-export interface Circumstances {
+export interface BlackoutOptions {
   /** Whether the Route 53 control plane, which runs in us-east-1, goes down with that Region. */
   readonly route53: 'up' | 'down';
   /** The time from the promotion call until the promotion takes effect. */
@@ -38,10 +38,10 @@ const settle = async (world: World, looks = 2): Promise<void> => {
  * Runs `Probe` at its normal interval until the outage has lasted long enough to start the workflow. The first two
  * invocations only detect that replication has stopped.
  */
-const looksUntilPersistent = async (world: World, { datastores }: Config): Promise<void> => {
+const probeUntilRunStarts = async (world: World, { datastores }: Config): Promise<void> => {
   for (const { policy, profile } of Object.values(datastores)) {
     const interval = probeIntervalSeconds[profile];
-    for (let lookedFor = -2 * interval; lookedFor <= policy.persistence; lookedFor += interval) {
+    for (let elapsed = -2 * interval; elapsed <= policy.persistence; elapsed += interval) {
       world.advance(interval * 1000);
       await world.invoke(target, 'Probe', { looks: 1 });
     }
@@ -49,7 +49,7 @@ const looksUntilPersistent = async (world: World, { datastores }: Config): Promi
 };
 
 /** The ARN of the running execution. */
-const startedByProbe = ({ history }: World): string => {
+const findRunningExecution = ({ history }: World): string => {
   const started = history.entries.findLast(({ kind, name }) => kind === 'execution' && name === 'RUNNING');
   if (!started) throw new Error('Probe did not start a run');
   const { arn, execution } = started.detail ?? {};
@@ -62,7 +62,7 @@ const startedByProbe = ({ history }: World): string => {
  */
 export const blackoutRun = async <T>(
   { config, assembly }: Deployment,
-  { route53, promotionMs }: Circumstances,
+  { route53, promotionMs }: BlackoutOptions,
   use: (run: BlackoutRun) => Promise<T> | T,
 ): Promise<T> => {
   const delays = {
@@ -75,8 +75,8 @@ export const blackoutRun = async <T>(
     world.blackout(primary);
     world.network.setRoute53(route53);
     const from = world.history.entries.length;
-    await looksUntilPersistent(world, config);
-    const arn = startedByProbe(world);
+    await probeUntilRunStarts(world, config);
+    const arn = findRunningExecution(world);
     const { status, output, cause } = await world.execution(arn);
     if (status !== 'SUCCEEDED' || !output?.includes('"lossy"'))
       throw new Error(`the run did not fail over: ${status} ${output ?? cause}`);
@@ -105,15 +105,15 @@ const stateOutputs = async (world: World, executionArn: string): Promise<StateOu
   return outputs;
 };
 
-const Instants = z.looseObject({
+const Timestamps = z.looseObject({
   assessment: z.looseObject({ assessedAt: z.string() }),
   promotion: z.looseObject({ evidenceReadAt: z.string() }),
   verification: z.looseObject({ verifiedAt: z.string() }),
 });
 
 /** Extracts the timestamps that only appear in state outputs, in milliseconds since the epoch. */
-export const instantsOf = (outputs: StateOutputs) => {
-  const { assessment, promotion, verification } = Instants.parse(outputs.get('VerifyCutover'));
+export const getRunTimestamps = (outputs: StateOutputs) => {
+  const { assessment, promotion, verification } = Timestamps.parse(outputs.get('VerifyCutover'));
   return {
     assessedAt: Date.parse(assessment.assessedAt),
     evidenceReadAt: Date.parse(promotion.evidenceReadAt),

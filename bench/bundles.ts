@@ -23,7 +23,7 @@ const [ratioLimit, fileLimit] = [1.15, 12];
 const isInFailover = (name: string): boolean => failoverGroups.flat().includes(kebabCase(name));
 
 /** Lists the limits that a function exceeds by loading these files. */
-export const aboveLimits = (name: string, files: readonly string[]): readonly string[] => [
+export const listExceededLimits = (name: string, files: readonly string[]): readonly string[] => [
   ...(sizeKb(files) > sizeLimitKb(name) ? [`${sizeKb(files)} KB`] : []),
   ...(isInFailover(name) && files.length > fileLimit ? [`${files.length} files`] : []),
 ];
@@ -43,14 +43,14 @@ export const bundles = async (): Promise<void> => {
   const functions = deployedFunctions(readAssembly((await freshAssembly()).directory));
   const rows = [...new Map(functions.map(({ name, code }) => [name, path.join(code, 'index.mjs')]))]
     .sort(([a], [b]) => a.localeCompare(b))
-    .map(([name, file]) => rowOf({ name, file }, path.join(released, `${kebabCase(name)}.mjs`)));
+    .map(([name, file]) => buildRow({ name, file }, path.join(released, `${kebabCase(name)}.mjs`)));
   printTable(`Cold start: import and warm-up call in a new process, alternating with ${sixthRelease}`, rows, [
     `Times and ratios are medians. For functions on the failover path, the ratio must not exceed ${ratioLimit}.`,
     "Measured on this machine's CPU. A small Lambda function gets only a fraction of a core.",
   ]);
 };
 
-const rowOf = (entry: Entry, released: string) => {
+const buildRow = (entry: Entry, released: string) => {
   const { name } = entry;
   const starts = Array.from({ length: isInFailover(name) ? 21 : 3 }, () => ({
     now: coldStart(entry),
@@ -58,9 +58,9 @@ const rowOf = (entry: Entry, released: string) => {
   }));
   const ratio = (time: keyof Times) =>
     median(starts.flatMap(({ now, before }) => (before ? now[time] / before[time] : [])));
-  const shown = (value: number) => (Number.isNaN(value) ? 'new' : value.toFixed(2));
-  const files = loadedBy(entry);
-  const isAbove = aboveLimits(name, files).length > 0 || (isInFailover(name) && ratio('cpuMs') > ratioLimit);
+  const formatRatio = (value: number) => (Number.isNaN(value) ? 'new' : value.toFixed(2));
+  const files = listLoadedModules(entry);
+  const isAbove = listExceededLimits(name, files).length > 0 || (isInFailover(name) && ratio('cpuMs') > ratioLimit);
   return {
     function: name,
     failover: isInFailover(name) ? 'yes' : '',
@@ -70,8 +70,8 @@ const rowOf = (entry: Entry, released: string) => {
     starts: starts.length,
     'wall ms': Math.round(median(starts.map(({ now }) => now.wallMs))),
     'CPU ms': Math.round(median(starts.map(({ now }) => now.cpuMs))),
-    'wall ratio': shown(ratio('wallMs')),
-    'CPU ratio': shown(ratio('cpuMs')),
+    'wall ratio': formatRatio(ratio('wallMs')),
+    'CPU ratio': formatRatio(ratio('cpuMs')),
     '': isAbove ? 'ABOVE THE LIMIT' : 'ok',
   };
 };
@@ -80,8 +80,8 @@ const sizeKb = (files: readonly string[]): number =>
   Math.ceil(files.reduce((bytes, file) => bytes + statSync(file).size, 0) / 1000);
 
 /** Lists the modules that Node loads for a function's first invocation. Throws if the invocation fails. */
-export const loadedBy = (entry: Entry): readonly string[] => {
-  const urls: string[] = inNewProcess(
+export const listLoadedModules = (entry: Entry): readonly string[] => {
+  const urls: string[] = runInNewProcess(
     entry,
     `const urls = [];
     (await import('node:module')).registerHooks({ load: (url, context, next) => (urls.push(url), next(url, context)) });
@@ -98,7 +98,7 @@ interface Times {
 
 /** Excludes Node's own startup time. */
 const coldStart = (entry: Entry): Times =>
-  inNewProcess(
+  runInNewProcess(
     entry,
     `const [from, cpu] = [performance.now(), process.cpuUsage()];
     ${firstInvocation}
@@ -109,7 +109,7 @@ const coldStart = (entry: Entry): Times =>
 /** A warm-up reads the configuration and creates the adapters, but does not make any calls. */
 const firstInvocation = `await (await import(process.argv[1])).handler({ warmUp: true }, { awsRequestId: 'first' });`;
 
-const inNewProcess = ({ name, file }: Entry, script: string) => {
+const runInNewProcess = ({ name, file }: Entry, script: string) => {
   const settings = Object.fromEntries(Object.values(variables).map((variable) => [variable, 'unused']));
   const env = { ...settings, AWS_REGION: 'us-east-1', POWERTOOLS_SERVICE_NAME: name };
   const args = ['--input-type=module', '-e', script, pathToFileURL(file).href];

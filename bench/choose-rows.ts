@@ -1,7 +1,7 @@
 import { SandboxError } from '../sandbox/world.ts';
 
 /** Returns the rows that `--rows` selects, or all rows. Throws a one-line error for an unknown row. */
-export const chosen = <Row>(
+export const selectRows = <Row>(
   rows: Readonly<Record<string, Row>>,
   wanted: readonly string[] = Object.keys(rows),
 ): readonly (readonly [string, Row])[] => {

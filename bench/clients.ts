@@ -1,11 +1,17 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { onSignals } from '../sandbox/commands/on-signals.ts';
 import { Cleanup } from '../sandbox/world/options.ts';
-import { badDays } from './clients/bad-days.ts';
 import { startDatastore } from './clients/datastore.ts';
-import { type Act, type Evidence, failuresIn, lossesOf, waitMsIn } from './clients/judge.ts';
+import { runFaultCases } from './clients/fault-cases.ts';
+import {
+  type ClientPhase,
+  type ClientResults,
+  countClientLosses,
+  countFailedWrites,
+  getRecoveryMs,
+} from './clients/judge.ts';
 import { buildClients, type Client } from './clients/libraries.ts';
-import { outageMs, playStory, untoldMs } from './clients/story.ts';
+import { outageMs, runClientScenario, stalePrimaryMs } from './clients/scenario.ts';
 import { printTable, type Row } from './table.ts';
 
 /**
@@ -25,13 +31,13 @@ export const clients = async (rows?: readonly string[]): Promise<void> => {
     const datastore = await startDatastore(cleanup);
     const stalls = monitorEventLoopDelay();
     stalls.enable();
-    const evidence = await playStory(datastore, built);
+    const evidence = await runClientScenario(datastore, built);
     stalls.disable();
     await cleanup.run();
     printLosses(evidence, built);
     printWaits(evidence, built);
     printStall(stalls.max / 1e9);
-    await badDays(built.filter(({ kind }) => kind === 'program'));
+    await runFaultCases(built.filter(({ kind }) => kind === 'program'));
   } finally {
     await cleanup.run();
     stopListening();
@@ -45,9 +51,9 @@ const printStall = (seconds: number): void => {
   console.log(`\nThe sandbox stalled for at most ${seconds.toFixed(1)} s.${advice}`);
 };
 
-const printLosses = (evidence: Evidence, built: readonly Client[]): void => {
-  const rowOf = (client: Client): Row => {
-    const { acknowledged, lost, afterKey, twice } = lossesOf(evidence, client);
+const printLosses = (evidence: ClientResults, built: readonly Client[]): void => {
+  const buildRow = (client: Client): Row => {
+    const { acknowledged, lost, afterKey, twice } = countClientLosses(evidence, client);
     return {
       library: `${client.library} ${client.version}`,
       client: client.kind,
@@ -58,21 +64,21 @@ const printLosses = (evidence: Evidence, built: readonly Client[]): void => {
       'executed twice': twice,
     };
   };
-  printTable('Acknowledged writes that were lost', built.map(rowOf), [
-    `Sequence: an outage of ${outageMs / 1000} s, a failover, an old primary that recovers and is not demoted for ${untoldMs / 1000} s, a switchover, a deleted key,\nand an invalid key. One process runs throughout, and a new process starts in each phase. Each sends up to ten INCR\ncommands per second, with TLS and authentication. The defaults have timeouts of 1 s. The servers are real, and AWS is simulated.`,
+  printTable('Acknowledged writes that were lost', built.map(buildRow), [
+    `Sequence: an outage of ${outageMs / 1000} s, a failover, an old primary that recovers and is not demoted for ${stalePrimaryMs / 1000} s, a switchover, a deleted key,\nand an invalid key. One process runs throughout, and a new process starts in each phase. Each sends up to ten INCR\ncommands per second, with TLS and authentication. The defaults have timeouts of 1 s. The servers are real, and AWS is simulated.`,
   ]);
 };
 
-const printWaits = ({ running, acts }: Evidence, built: readonly Client[]): void => {
-  const rowOf = (client: Client): Row => {
+const printWaits = ({ running, acts }: ClientResults, built: readonly Client[]): void => {
+  const buildRow = (client: Client): Row => {
     const old = running.get(client)?.written;
-    const seconds = (act: Act, written = act.fresh.get(client)?.written): string => {
-      const ms = waitMsIn(act, written);
+    const seconds = (act: ClientPhase, written = act.fresh.get(client)?.written): string => {
+      const ms = getRecoveryMs(act, written);
       return ms === undefined ? `>${Math.floor((act.endedAt - act.turnedAt) / 1000)}` : (ms / 1000).toFixed(1);
     };
-    const both = (act: Act): string => `${seconds(act, old)} / ${seconds(act)}`;
-    const damaged = (act: Act): string =>
-      client.kind === 'program' ? `${failuresIn(act, old)} failed / ${seconds(act)}` : '';
+    const both = (act: ClientPhase): string => `${seconds(act, old)} / ${seconds(act)}`;
+    const damaged = (act: ClientPhase): string =>
+      client.kind === 'program' ? `${countFailedWrites(act, old)} failed / ${seconds(act)}` : '';
     return {
       library: client.library,
       client: client.kind,
@@ -83,7 +89,7 @@ const printWaits = ({ running, acts }: Evidence, built: readonly Client[]): void
       'invalid key': damaged(acts.nonsense),
     };
   };
-  printTable('Seconds until writes resume: running process / new process', built.map(rowOf), [
+  printTable('Seconds until writes resume: running process / new process', built.map(buildRow), [
     'Measured from the end of the outage, or from when a member first has the new or repaired key. While the key\nis damaged, a running process keeps writing, so its failed writes are counted. A new process may still be starting at that point.',
   ]);
 };

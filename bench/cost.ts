@@ -1,4 +1,4 @@
-import { chosen } from './choose-rows.ts';
+import { selectRows } from './choose-rows.ts';
 import {
   backupsKept,
   failover,
@@ -9,8 +9,8 @@ import {
   idleOnlyCaches,
   idleService,
 } from './cost/months.ts';
-import { firstTakeover, furtherTakeover, takeoverNote } from './cost/takeover.ts';
-import { costOf, itemsOf, prices, totalOf, type Usage } from './prices.ts';
+import { additionalTakeover, firstTakeover, takeoverNote } from './cost/takeover.ts';
+import { getItemCost, getTotalCost, listItemsByCost, prices, type Usage } from './prices.ts';
 import { printTable } from './table.ts';
 import { assumed } from './usage.ts';
 
@@ -71,7 +71,7 @@ const bills: Readonly<Record<string, Bill>> = {
   },
   'takeover-more': {
     what: 'a month of dns.takeover for each additional datastore',
-    usage: async () => furtherTakeover,
+    usage: async () => additionalTakeover,
   },
   failover: { what: 'one failover, from the start of the outage until the run completes', usage: failover },
 };
@@ -79,10 +79,10 @@ const bills: Readonly<Record<string, Bill>> = {
 /** Prints the itemised AWS charges for each row, followed by the totals. */
 export const cost = async (wanted?: readonly string[]): Promise<void> => {
   const totals = [];
-  for (const [row, { what, usage, datastores, limitUsd }] of chosen(bills, wanted)) {
+  for (const [row, { what, usage, datastores, limitUsd }] of selectRows(bills, wanted)) {
     const used = await usage();
     printItems(`Cost of ${what}`, used);
-    const total = totalOf(used);
+    const total = getTotalCost(used);
     totals.push({
       row,
       US$: dollars(total),
@@ -109,12 +109,12 @@ const notes = (): readonly string[] => {
 const printItems = (title: string, usage: Usage): void =>
   printTable(
     title,
-    itemsOf(usage)
+    listItemsByCost(usage)
       .filter((item) => usage[item] !== 0)
       .map((item) => ({
         item,
         quantity: amount(usage[item] ?? 0),
-        US$: dollars(costOf(usage, item)),
+        US$: dollars(getItemCost(usage, item)),
         per: prices[item].per.split(':')[0] ?? '',
       })),
   );

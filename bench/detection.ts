@@ -2,7 +2,7 @@ import { Policy } from '../functions/contract/policy.ts';
 import type { Entry } from '../sandbox/history.ts';
 import { configOf } from '../test/simulation/assembly/shapes.ts';
 import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
-import { chosen } from './choose-rows.ts';
+import { selectRows } from './choose-rows.ts';
 import { type Publication, publicationRow, publications, spreadMs } from './publication.ts';
 import { largest, median, printTable } from './table.ts';
 
@@ -49,21 +49,21 @@ const cases: Readonly<Record<string, Case>> = {
 export const detection = async (wanted?: readonly string[]): Promise<void> => {
   const rows = [];
   const published = [];
-  for (const [row, each] of chosen<Case | Publication>({ ...cases, ...publications }, wanted)) {
+  for (const [row, each] of selectRows<Case | Publication>({ ...cases, ...publications }, wanted)) {
     if (!('shape' in each)) {
       published.push(await publicationRow(row, each, runs));
       continue;
     }
     const outcomes: Outcome[] = [];
-    for (let seed = 1; seed <= runs; seed++) outcomes.push(await outcomeOf(each, seed));
+    for (let seed = 1; seed <= runs; seed++) outcomes.push(await measureOutcome(each, seed));
     const times = outcomes.map(({ ms }) => ms);
-    const [usual, worst] = [seconds(median(times)), seconds(largest(times))];
-    const isOk = each.limits && usual <= each.limits[0] && worst <= each.limits[1];
+    const [typical, worst] = [seconds(median(times)), seconds(largest(times))];
+    const isOk = each.limits && typical <= each.limits[0] && worst <= each.limits[1];
     rows.push({
       row,
       'persistence s': Object.values(configOf(each.shape, each).datastores)[0]?.policy.persistence ?? '',
       asked: outcomes.filter(({ isAsked }) => isAsked).length,
-      'median s': usual,
+      'median s': typical,
       'worst s': worst,
       limit: each.limits ? `${each.limits.join(' / ')}: ${isOk ? 'ok' : 'ABOVE THE LIMIT'}` : '',
       what: each.what,
@@ -87,10 +87,10 @@ interface Outcome {
   readonly isAsked: boolean;
 }
 
-const isQuestion = ({ kind, detail }: Entry): boolean =>
+const isApprovalRequest = ({ kind, detail }: Entry): boolean =>
   kind === 'page' && String(detail?.subject).startsWith('APPROVE?');
 
-const outcomeOf = async ({ what, before, limits: _, ...setting }: Case, seed: number): Promise<Outcome> => {
+const measureOutcome = async ({ what, before, limits: _, ...setting }: Case, seed: number): Promise<Outcome> => {
   const outcomes: Outcome[] = [];
   const play = async (stage: Stage): Promise<void> => {
     before?.(stage);
@@ -99,10 +99,10 @@ const outcomeOf = async ({ what, before, limits: _, ...setting }: Case, seed: nu
     stage.network.blackout(stage.primary);
     const end = await stage.next(
       'the approval request or promotion call',
-      (entry) => isQuestion(entry) || entry.name === 'elasticache:promotion-accepted',
+      (entry) => isApprovalRequest(entry) || entry.name === 'elasticache:promotion-accepted',
       { within: 30 * minuteMs },
     );
-    outcomes.push({ ms: end.at - lostAt, isAsked: isQuestion(end) });
+    outcomes.push({ ms: end.at - lostAt, isAsked: isApprovalRequest(end) });
   };
   const scenario = { name: 'detection', about: what, ...setting, play };
   const { failure } = await simulateRun({ seed, scenario, patienceMs: 0 });

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { boundAt } from '../functions/backups/contents.ts';
+import { getRemainingKeysBound } from '../functions/backups/contents.ts';
 import { dayMs, hourMs, minuteMs } from '../functions/shared/time.ts';
 import { aServer } from '../test/functions/redis/a-server.ts';
 import { countOn, type Server, storeKeys } from '../test/functions/redis/expiring-keys.ts';
@@ -29,20 +29,20 @@ const mixes: Readonly<Record<string, Mix>> = {
  */
 export const expiry = async (): Promise<void> => {
   const steady = Object.entries(mixes).map(([name, mix]) =>
-    onServer(async (server) => {
+    withServer(async (server) => {
       const expiries = await storeKeys(server, { count: keys, ttlOf: mix });
       await sleep(30_000);
-      return rowOf(name, await measure(server, { expiries, counts }));
+      return buildRow(name, await measure(server, { expiries, counts }));
     }),
   );
   const afterLoad = [0, 5, 15].map((seconds) =>
-    onServer(async (server) => {
+    withServer(async (server) => {
       const short = await storeKeys(server, { count: keys / 2, ttlOf: () => 5 * minuteMs });
       await sleep(30_000);
       const long = await storeKeys(server, { count: keys / 2, ttlOf: () => 6 * hourMs, first: keys / 2 });
       await sleep(seconds * 1000);
       const name = `5 min, ${seconds} s after adding as many with 6 h`;
-      return rowOf(name, await measure(server, { expiries: [...short, ...long], counts: 1 }));
+      return buildRow(name, await measure(server, { expiries: [...short, ...long], counts: 1 }));
     }),
   );
   printTable("The server's estimate of the average TTL", await Promise.all([...steady, ...afterLoad]), [
@@ -50,7 +50,7 @@ export const expiry = async (): Promise<void> => {
   ]);
 };
 
-const onServer = async (work: (server: Server) => Promise<Row>): Promise<Row> => {
+const withServer = async (work: (server: Server) => Promise<Row>): Promise<Row> => {
   const server = await aServer();
   return work(server).finally(server.stop);
 };
@@ -74,7 +74,7 @@ const measure = async (
     const averageMs = latestFirst.reduce((sum, at) => sum + at - now, 0) / keys;
     // The worst case is an age at which a key is about to expire.
     const excess = latestFirst.reduce(
-      (worst, at, index) => Math.max(worst, index + 1 - (boundAt(contents, at - now)?.atMost ?? keys)),
+      (worst, at, index) => Math.max(worst, index + 1 - (getRemainingKeysBound(contents, at - now)?.atMost ?? keys)),
       0,
     );
     found.push({ ratio: Number(contents.averageTtlMs) / averageMs, excess: excess / keys });
@@ -83,7 +83,7 @@ const measure = async (
   return found;
 };
 
-const rowOf = (name: string, found: readonly Count[]): Row => {
+const buildRow = (name: string, found: readonly Count[]): Row => {
   const ratios = found.map(({ ratio }) => ratio);
   const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
   return {

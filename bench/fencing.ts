@@ -5,14 +5,14 @@ import { largest, median, printTable, type Row } from './table.ts';
 const runs = 50;
 
 /** Each scenario ends at the earliest moment when the old primary's Region could detect that it has been replaced. */
-const stories: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
+const scenarios: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
   'the Regions are partitioned, and DNS has the new epoch': async (stage) => {
     stage.network.cut(stage.primary, stage.preferred);
     await failOver(stage);
   },
-  'the lost Region recovers': (stage) => loseAndReturn(stage),
+  'the lost Region recovers': (stage) => failOverAndRecover(stage),
   'the lost Region recovers but can only reach DNS': async (stage) => {
-    await loseAndReturn(stage);
+    await failOverAndRecover(stage);
     stage.network.cut(stage.primary, stage.preferred);
   },
 };
@@ -23,7 +23,7 @@ const stories: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
  */
 export const fencing = async (): Promise<void> => {
   const rows: Row[] = [];
-  for (const [story, play] of Object.entries(stories)) {
+  for (const [story, play] of Object.entries(scenarios)) {
     const times: number[] = [];
     for (let seed = 1; seed <= runs; seed++) times.push(await measure({ story, play }, seed));
     rows.push({ scenario: story, 'median s': median(times), 'worst s': largest(times) });
@@ -37,7 +37,7 @@ const failOver = async (stage: Stage): Promise<void> => {
   await stage.until('the DNS record is updated', () => see.record() === see.host(preferred), { within: 5 * minute });
 };
 
-const loseAndReturn = async (stage: Stage): Promise<void> => {
+const failOverAndRecover = async (stage: Stage): Promise<void> => {
   stage.network.route53('up');
   stage.network.blackout(stage.primary);
   await failOver(stage);

@@ -1,5 +1,5 @@
 import { unzipSync } from 'fflate';
-import { exportOf } from '../cli/export/export-files.ts';
+import { buildExportFiles } from '../cli/export/export-files.ts';
 import type { Config } from '../functions/contract/config.ts';
 import { synthesise } from '../infra/synthesise.ts';
 import { Template } from '../sandbox/cloudformation.ts';
@@ -20,23 +20,31 @@ export const footprint = async (): Promise<void> => {
   const rows: Row[] = [];
   for (const [configuration, config] of Object.entries({ 'one datastore': oneDatastore, 'seven caches': sevenCaches }))
     for (const compact of [false, true])
-      rows.push({ configuration, compact: String(compact), ...countsOf(await exported({ ...config, compact })) });
+      rows.push({
+        configuration,
+        compact: String(compact),
+        ...countResources(await buildExport({ ...config, compact })),
+      });
 
-  const [before, after] = [await exported(sevenCaches), await exported({ ...sevenCaches, logRetention: 30 })];
-  const [was, is] = [before, after].map(({ zips }) => Object.assign({}, ...zips.map((zip) => unzipSync(zip))));
-  const changed = Object.keys(is).filter((file) => !was[file] || Buffer.compare(was[file], is[file]) !== 0);
+  const [before, after] = [await buildExport(sevenCaches), await buildExport({ ...sevenCaches, logRetention: 30 })];
+  const [oldFiles, newFiles] = [before, after].map(({ zips }) =>
+    Object.assign({}, ...zips.map((zip) => unzipSync(zip))),
+  );
+  const changed = Object.keys(newFiles).filter(
+    (file) => !oldFiles[file] || Buffer.compare(oldFiles[file], newFiles[file]) !== 0,
+  );
   printTable('Footprint: all stacks in an export, for two member Regions and the witness Region', rows, [
-    `Changing a setting changes ${changed.length} of ${Object.keys(is).length} files in the zip: ${changed.join(', ')}.`,
+    `Changing a setting changes ${changed.length} of ${Object.keys(newFiles).length} files in the zip: ${changed.join(', ')}.`,
   ]);
 };
 
-interface Exported {
+interface ExportContents {
   readonly templates: readonly Template[];
   readonly zips: readonly Uint8Array[];
 }
 
-const exported = async (config: Config): Promise<Exported> => {
-  const files = [...exportOf(await synthesise(config), config).files];
+const buildExport = async (config: Config): Promise<ExportContents> => {
+  const files = [...buildExportFiles(await synthesise(config), config).files];
   const under = (folder: string) => files.filter(([file]) => file.startsWith(folder)).map(([, content]) => content);
   return {
     templates: under('templates/').map((content) => Template.parse(JSON.parse(Buffer.from(content).toString()))),
@@ -44,13 +52,13 @@ const exported = async (config: Config): Promise<Exported> => {
   };
 };
 
-const countsOf = ({ templates, zips }: Exported): Row => {
+const countResources = ({ templates, zips }: ExportContents): Row => {
   const resources = templates.flatMap(({ Resources }) => Object.values(Resources));
   const countOf = (type: string): number => resources.filter(({ Type }) => Type === type).length;
   return {
     resources: resources.length,
     roles: countOf('AWS::IAM::Role'),
-    'IAM statements': resources.filter(({ Type }) => Type.startsWith('AWS::IAM::')).flatMap(statementsIn).length,
+    'IAM statements': resources.filter(({ Type }) => Type.startsWith('AWS::IAM::')).flatMap(listStatements).length,
     'log groups': countOf('AWS::Logs::LogGroup'),
     zips: zips.length,
     'zip MB': Number((zips.reduce((sum, { length }) => sum + length, 0) / 1e6).toFixed(1)),
@@ -58,5 +66,5 @@ const countsOf = ({ templates, zips }: Exported): Row => {
 };
 
 /** Lists the statements of a role or policy, excluding the trust policy. */
-const statementsIn = ({ Properties }: Template['Resources'][string]): readonly unknown[] =>
+const listStatements = ({ Properties }: Template['Resources'][string]): readonly unknown[] =>
   [Properties, Properties.Policies ?? []].flat().flatMap((each) => Object(each).PolicyDocument?.Statement ?? []);

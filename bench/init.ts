@@ -20,7 +20,7 @@ export const init = async (): Promise<void> => {
   );
   const endpoint = { NodeGroups: { NodeGroup: { PrimaryEndpoint: { Address: host } } } };
   let definitionReads = 0;
-  const began = performance.now();
+  const startedAt = performance.now();
   const { out, err, written, config } = await runInit({
     regions: {
       [home]: [...datastore('sessions', endpoint), subnets('caches')],
@@ -35,7 +35,7 @@ export const init = async (): Promise<void> => {
   const row = {
     'use the cache': count / 10,
     listed: config?.datastores.sessions.ecsServices?.[home]?.length ?? 0,
-    seconds: Math.round((performance.now() - began) / 1000),
+    seconds: Math.round((performance.now() - startedAt) / 1000),
     'task definition reads': definitionReads,
     'progress lines': err.match(/^ {2}us-east-1: /gm)?.length ?? 0,
     'passwords shown': `${out}${err}${written}`.split(password).length - 1,

@@ -37,43 +37,47 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   proxy: async () => (await import('./proxy.ts')).proxy,
 };
 
-const refuse = (line: string): never => {
+const exitWithUsageError = (line: string): never => {
   console.error(line);
   process.exit(2);
 };
 
 const text = { type: 'string' } as const;
-const { positionals: wanted, values } = parseArgs({
+const { positionals: requested, values } = parseArgs({
   strict: false,
   options: { rows: text, seed: text, minutes: text },
 });
 const { rows, seed, minutes, ...others } = values;
-const hasRows = wanted.length === 1 && wanted.every((name) => ['detection', 'cost', 'clients', 'proxy'].includes(name));
-if (Object.keys(others).length > 0) refuse('bench: the only options are --rows, --seed and --minutes');
+const hasRows =
+  requested.length === 1 && requested.every((name) => ['detection', 'cost', 'clients', 'proxy'].includes(name));
+if (Object.keys(others).length > 0) exitWithUsageError('bench: the only options are --rows, --seed and --minutes');
 if (rows !== undefined && (typeof rows !== 'string' || !hasRows))
-  refuse('bench: --rows only applies to detection, cost, clients or proxy: npm run bench -- cost --rows fast,cache');
+  exitWithUsageError(
+    'bench: --rows only applies to detection, cost, clients or proxy: npm run bench -- cost --rows fast,cache',
+  );
 if ((seed ?? minutes) !== undefined && !/(^|,)soak/.test(String(rows)))
-  refuse(
+  exitWithUsageError(
     'bench: --seed and --minutes only apply to a seeded run: npm run bench -- proxy --rows soak --seed 2 --minutes 15',
   );
-const numberOf = (flag: string, value: string | boolean | undefined): number | undefined => {
+const parseNumber = (flag: string, value: string | boolean | undefined): number | undefined => {
   if (value === undefined) return undefined;
   return /^[1-9]\d{0,8}$/.test(String(value))
     ? Number(value)
-    : refuse(`bench: ${flag} expects a positive whole number`);
+    : exitWithUsageError(`bench: ${flag} expects a positive whole number`);
 };
-const seeded = { seed: numberOf('--seed', seed), minutes: numberOf('--minutes', minutes) };
-const known = Object.keys(measurements);
-const unknown = wanted.filter((name) => !known.includes(name));
-if (unknown.length > 0) refuse(`bench: unknown measurement ${unknown.join(', ')}; expected one of ${known.join(', ')}`);
+const seeded = { seed: parseNumber('--seed', seed), minutes: parseNumber('--minutes', minutes) };
+const available = Object.keys(measurements);
+const unknown = requested.filter((name) => !available.includes(name));
+if (unknown.length > 0)
+  exitWithUsageError(`bench: unknown measurement ${unknown.join(', ')}; expected one of ${available.join(', ')}`);
 
 for (const [name, load] of Object.entries(measurements)) {
-  if (wanted.length > 0 && !wanted.includes(name)) continue;
+  if (requested.length > 0 && !requested.includes(name)) continue;
   try {
     const measure = await load();
     await measure(rows === undefined ? undefined : String(rows).split(','), seeded);
   } catch (error) {
     if (!(error instanceof SandboxError || error instanceof RedisServerUnusable)) throw error;
-    refuse(`bench ${name}: ${error.message}`);
+    exitWithUsageError(`bench ${name}: ${error.message}`);
   }
 }

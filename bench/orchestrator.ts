@@ -1,5 +1,5 @@
 import type { Entry } from '../sandbox/history.ts';
-import { type BlackoutRun, blackoutRun, type Circumstances, instantsOf, target } from './blackout.ts';
+import { type BlackoutOptions, type BlackoutRun, blackoutRun, getRunTimestamps, target } from './blackout.ts';
 import { demoDatastore } from './deployments.ts';
 import { largest, median, printTable } from './table.ts';
 
@@ -13,12 +13,12 @@ const limitMs = 2000;
 export const orchestrator = async (): Promise<void> => {
   const deployment = await demoDatastore();
   for (const route53 of ['up', 'down'] as const) {
-    const measured: Measured[] = [];
+    const measured: Measurement[] = [];
     for (let run = 0; run < runs; run++)
       measured.push(await blackoutRun(deployment, { route53, promotionMs: spread(run) }, measure));
     printTable(
       `Orchestrator: ${target} takes over, Route 53's control plane is ${route53} (${runs} runs, real bundles over the wire)`,
-      rowsOf(measured.map(({ share }) => share)),
+      buildRows(measured.map(({ share }) => share)),
       [
         `The limit is ${limitMs} ms for the rows that have one. The promotion becomes visible ${spread(0)} to ${spread(runs - 1)} ms after the call, to cover the whole polling interval (${pollSeconds(deployment)} s).`,
       ],
@@ -31,15 +31,15 @@ export const orchestrator = async (): Promise<void> => {
   }
 };
 
-interface Measured {
-  readonly share: Share;
+interface Measurement {
+  readonly share: Overhead;
   readonly states: ReadonlyMap<string, number>;
 }
 
-const measure = (run: BlackoutRun): Measured => ({ share: shareOf(run), states: stateTimes(run.entries) });
+const measure = (run: BlackoutRun): Measurement => ({ share: measureOverhead(run), states: stateTimes(run.entries) });
 
 /** Varies the promotion time between runs, so that it completes at different points in the polling interval. */
-const spread = (run: number): Circumstances['promotionMs'] => 1500 + run * 100;
+const spread = (run: number): BlackoutOptions['promotionMs'] => 1500 + run * 100;
 
 const pollSeconds = ({ config }: { config: { datastores: Record<string, { policy: { poll: number } }> } }): string =>
   [...new Set(Object.values(config.datastores).map(({ policy }) => policy.poll))].join(', ');
@@ -53,10 +53,10 @@ const spans = {
   verified: { title: 'promotion visible -> published and verified', limited: true },
   closed: { title: 'promotion visible -> incident closed, page sent', limited: false },
 } as const;
-type Share = Readonly<Record<keyof typeof spans, number>>;
+type Overhead = Readonly<Record<keyof typeof spans, number>>;
 
-const shareOf = ({ entries, outputs }: BlackoutRun): Share => {
-  const { assessedAt, evidenceReadAt, verifiedAt } = instantsOf(outputs);
+const measureOverhead = ({ entries, outputs }: BlackoutRun): Overhead => {
+  const { assessedAt, evidenceReadAt, verifiedAt } = getRunTimestamps(outputs);
   const called = at(entries, 'effect', 'elasticache:promotion-accepted');
   const visible = Math.max(
     at(entries, 'effect', 'elasticache:promoted'),
@@ -84,9 +84,9 @@ const at = (entries: readonly Entry[], kind: Entry['kind'], name: string): numbe
   return found.at;
 };
 
-const rowsOf = (shares: readonly Share[]) =>
+const buildRows = (shares: readonly Overhead[]) =>
   Object.entries(spans).map(([key, { title, limited }]) => {
-    const values = shares.map((share) => share[key as keyof Share]);
+    const values = shares.map((share) => share[key as keyof Overhead]);
     return {
       span: title,
       'median ms': Math.round(median(values)),

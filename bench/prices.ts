@@ -185,16 +185,17 @@ export type Item = keyof typeof prices;
 export type Usage = Readonly<Partial<Record<Item, number>>>;
 
 /** Returns the cost of one item in US dollars. */
-export const costOf = (usage: Usage, item: Item): number => (usage[item] ?? 0) * prices[item].usd;
+export const getItemCost = (usage: Usage, item: Item): number => (usage[item] ?? 0) * prices[item].usd;
 
 /** Returns the total cost in US dollars. */
-export const totalOf = (usage: Usage): number => itemsOf(usage).reduce((sum, item) => sum + costOf(usage, item), 0);
+export const getTotalCost = (usage: Usage): number =>
+  listItemsByCost(usage).reduce((sum, item) => sum + getItemCost(usage, item), 0);
 
 /** Lists the used items, most expensive first. */
-export const itemsOf = (usage: Usage): readonly Item[] =>
+export const listItemsByCost = (usage: Usage): readonly Item[] =>
   Object.keys(prices)
     .filter((item): item is Item => item in usage)
-    .sort((a, b) => costOf(usage, b) - costOf(usage, a));
+    .sort((a, b) => getItemCost(usage, b) - getItemCost(usage, a));
 
 /** Multiplies every quantity by a factor. */
 export const times = (usage: Usage, factor: number): Usage =>

@@ -1,26 +1,26 @@
 import { Outcome } from '../functions/contract/execution.ts';
 import { names } from '../functions/contract/names.ts';
 import { tagFor } from '../functions/redis/hash-tags.ts';
-import { recordOf } from '../sandbox/checkers/record-of-world.ts';
+import { buildRunRecord } from '../sandbox/checkers/run-record.ts';
 import { checkAll } from '../sandbox/checkers.ts';
-import { playedConfig } from '../sandbox/commands/played-config.ts';
+import { loadSimulatedConfig } from '../sandbox/commands/simulated-config.ts';
 import { SessionClient } from '../sandbox/drill/clients/session-client.ts';
-import { publishedIn } from '../sandbox/drill/observe.ts';
-import { type Scene, sceneOf } from '../sandbox/drill/scene.ts';
+import { readPublishedEndpoints } from '../sandbox/drill/observe.ts';
+import { type DrillScene, selectDrillScene } from '../sandbox/drill/scene.ts';
+import { configuredSecrets } from '../sandbox/world/credentials.ts';
 import { plannedDatastores } from '../sandbox/world/datastores.ts';
-import { plannedSecrets } from '../sandbox/world/logins.ts';
-import { assemblyOf, noWorldDelays, startWorld, type World } from '../sandbox/world.ts';
-import { type Cluster, startCluster, untilInStep } from './production/cluster.ts';
-import { fullLogin, functionsLogin } from './production/servers.ts';
+import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../sandbox/world.ts';
+import { type Cluster, startCluster, waitForReplicaSync } from './production/cluster.ts';
+import { adminCredentials, functionCredentials } from './production/servers.ts';
 import { slotsOf } from './shards/one-server.ts';
-import { newest, promotionMs, waitUntil } from './switchover/stage.ts';
+import { getLatestPublished, promotionMs, waitUntil } from './switchover/stage.ts';
 import { largest, printTable } from './table.ts';
 
 const shards = 3;
 
 interface Stage {
   readonly world: World;
-  readonly scene: Scene;
+  readonly scene: DrillScene;
   readonly cluster: Cluster;
   /** One client per shard. */
   readonly clients: readonly SessionClient[];
@@ -31,8 +31,8 @@ interface Stage {
  * the access string from docs/deploy.md. The process exits with status 1 if any of them has an unexpected result.
  */
 export const production = async (): Promise<void> => {
-  const secured = await playedConfig({ tls: true });
-  const scene = sceneOf(secured);
+  const secured = await loadSimulatedConfig({ tls: true });
+  const scene = selectDrillScene(secured);
   // These clients do not publish error metrics, so the witness and the test write confirm the outage.
   const datastores = Object.entries(secured.datastores).filter(([name]) => name === scene.datastore);
   const config = {
@@ -40,7 +40,7 @@ export const production = async (): Promise<void> => {
     backups: {},
     datastores: Object.fromEntries(datastores.map(([name, it]) => [name, { ...it, clientAlarms: [] }])),
   };
-  const assembly = await assemblyOf(config);
+  const assembly = await getCloudAssembly(config);
   const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   const cluster = await startCluster(members, shards);
   const elasticache = { ...noWorldDelays.elasticache, promotionWritable: promotionMs, promotionVisible: promotionMs };
@@ -53,11 +53,11 @@ export const production = async (): Promise<void> => {
     maxWorkers: 30,
     delays: { ...noWorldDelays, elasticache },
   });
-  for (const { region, arn } of plannedSecrets(config))
-    world.services.secretsmanager.putSecret(region, arn, JSON.stringify(functionsLogin));
+  for (const { region, arn } of configuredSecrets(config))
+    world.services.secretsmanager.putSecret(region, arn, JSON.stringify(functionCredentials));
   const clients = Array.from({ length: shards }, (_, shard) => writer({ world, scene, cluster }, shard));
   try {
-    await playAll({ world, scene, cluster, clients });
+    await runAllMoves({ world, scene, cluster, clients });
   } finally {
     await Promise.all(clients.map((client) => client.stop()));
     await world.stop();
@@ -65,7 +65,7 @@ export const production = async (): Promise<void> => {
   }
 };
 
-const playAll = async (stage: Stage): Promise<void> => {
+const runAllMoves = async (stage: Stage): Promise<void> => {
   const { world, scene, cluster } = stage;
   const { home, standby, datastore } = scene;
   const nodes = [home, standby].flatMap(cluster.nodesIn);
@@ -73,12 +73,12 @@ const playAll = async (stage: Stage): Promise<void> => {
   const rows = [
     await move(stage, { what: 'switchover', to: standby, begin: switchOver(standby) }),
     await move(stage, { what: 'switchover back', to: home, begin: switchOver(home) }),
-    await move(stage, { what: `${home} is lost`, to: standby, begin: () => lose(stage) }),
+    await move(stage, { what: `${home} is lost`, to: standby, begin: () => takeDownHomeRegion(stage) }),
   ];
   for (const { signal } of nodes) signal('SIGCONT');
-  const refused = await refusedBy(nodes);
+  const refused = await listDenials(nodes);
   const broken = checkAll(
-    recordOf(world, { secrets: [functionsLogin.password], hosts: { [datastore]: cluster.hosts } }),
+    buildRunRecord(world, { secrets: [functionCredentials.password], hosts: { [datastore]: cluster.hosts } }),
   ).map(({ id, what }) => `${id}: ${what}`);
   const server = (await nodes[0]?.control.info('server'))?.match(/(redis|valkey)_version:\S+/g)?.at(-1);
   printTable(
@@ -93,7 +93,7 @@ const playAll = async (stage: Stage): Promise<void> => {
   if (!isLossless || rows[2]?.outcome !== 'lossy' || refused.length + broken.length > 0) process.exitCode = 1;
 };
 
-const lose = ({ world, scene, cluster }: Stage): void => {
+const takeDownHomeRegion = ({ world, scene, cluster }: Stage): void => {
   world.network.setRoute53('up');
   world.blackout(scene.home);
   for (const { signal } of cluster.nodesIn(scene.home)) signal('SIGSTOP');
@@ -108,7 +108,7 @@ const move = async (stage: Stage, { what, to, begin }: { what: string; to: strin
   const since = world.clock.now();
   await begin();
   const ended = () =>
-    outcomesIn(world, { region: to, since }).find((it) => what.startsWith('switchover') || it.outcome !== 'held');
+    listOutcomes(world, { region: to, since }).find((it) => what.startsWith('switchover') || it.outcome !== 'held');
   await waitUntil(`the end of: ${what}`, () => ended() !== undefined);
   if (ended()?.outcome === 'held') throw new Error(`${what} was held: ${ended()?.reason}`);
   const nodes = cluster.nodesIn(to);
@@ -129,9 +129,11 @@ const move = async (stage: Stage, { what, to, begin }: { what: string; to: strin
 
 /** Waits until all Regions publish the same primary and `Probe` in the Region `to` has received its heartbeats. */
 const untilReady = async ({ world, scene, cluster }: Stage, to: string): Promise<void> => {
-  await untilInStep(cluster.nodesIn(to));
+  await waitForReplicaSync(cluster.nodesIn(to));
   await waitUntil('the primary to be published', () =>
-    Object.values(publishedIn(world, scene)).every((record) => record !== undefined && record.primaryRegion !== to),
+    Object.values(readPublishedEndpoints(world, scene)).every(
+      (record) => record !== undefined && record.primaryRegion !== to,
+    ),
   );
   const since = world.clock.now();
   await waitUntil(`heartbeats in ${to}`, () => {
@@ -144,7 +146,7 @@ const untilReady = async ({ world, scene, cluster }: Stage, to: string): Promise
   });
 };
 
-const outcomesIn = ({ history }: World, { region, since }: { region: string; since: number }) =>
+const listOutcomes = ({ history }: World, { region, since }: { region: string; since: number }) =>
   history.entries
     .filter((entry) => entry.kind === 'execution' && entry.region === region && entry.at >= since)
     .filter(({ detail }) => detail?.stateMachine === names.stateMachine && detail.output !== undefined)
@@ -154,7 +156,7 @@ const outcomesIn = ({ history }: World, { region, since }: { region: string; sin
  * Lists what the servers denied for lack of permission. ElastiCache's own key is ignored; docs/deploy.md explains why
  * it can be denied.
  */
-const refusedBy = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<readonly string[]> => {
+const listDenials = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<readonly string[]> => {
   const logs = await Promise.all(nodes.map(({ control }) => control.acl('LOG', 100)));
   const entries = logs.flat().map((entry) => [entry].flat());
   const refused = entries
@@ -165,7 +167,7 @@ const refusedBy = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<readonl
 
 /** An application that writes to one shard in the published Region. */
 const writer = ({ world, scene, cluster }: Omit<Stage, 'clients'>, shard: number): SessionClient => {
-  const nodeNow = () => cluster.nodesIn(newest({ world, scene })?.primaryRegion ?? '')[shard];
+  const currentNode = () => cluster.nodesIn(getLatestPublished({ world, scene })?.primaryRegion ?? '')[shard];
   return new SessionClient({
     name: `{${tagFor([slotsOf(shard, shards)])}}`,
     random: Math.random,
@@ -175,15 +177,15 @@ const writer = ({ world, scene, cluster }: Omit<Stage, 'clients'>, shard: number
     deadlineMs: 1000,
     source: {
       target: () => {
-        const node = nodeNow();
+        const node = currentNode();
         return node && { host: node.ip, port: node.port };
       },
       stop: () => {},
     },
     addressOf: (target) => ({
       ...target,
-      ...fullLogin,
-      tls: { ca: cluster.ca, servername: nodeNow()?.cluster?.host ?? '' },
+      ...adminCredentials,
+      tls: { ca: cluster.ca, servername: currentNode()?.cluster?.host ?? '' },
     }),
     onChange: () => {},
   });

@@ -28,11 +28,11 @@ export const publications: Readonly<Record<string, Publication>> = {
 export const publicationRow = async (row: string, each: Publication, runs: number): Promise<Row> => {
   const times: number[] = [];
   for (let seed = 1; seed <= runs; seed++) times.push(await measure(each, seed));
-  const [usual, worst] = [median(times) / 1000, largest(times) / 1000];
-  const isOk = usual <= each.limits[0] && worst <= each.limits[1];
+  const [typical, worst] = [median(times) / 1000, largest(times) / 1000];
+  const isOk = typical <= each.limits[0] && worst <= each.limits[1];
   return {
     row,
-    'median s': Number(usual.toFixed(1)),
+    'median s': Number(typical.toFixed(1)),
     'worst s': Number(worst.toFixed(1)),
     limit: `${each.limits.join(' / ')}: ${isOk ? 'ok' : 'ABOVE THE LIMIT'}`,
     what: each.what,

@@ -2,7 +2,7 @@ import { hostChanges, listedServices } from '../sandbox/checkers/reading/restart
 import { minute, second } from '../test/scenarios/moves.ts';
 import type { Scenario } from '../test/simulation.ts';
 import { printFollows } from './restart/follows.ts';
-import { failOver, inSeconds, played, runs, standby } from './restart/runs.ts';
+import { failOver, inSeconds, runRestartScenario, runs, standby } from './restart/runs.ts';
 import { largest, median, printTable, type Row } from './table.ts';
 
 /**
@@ -11,15 +11,15 @@ import { largest, median, printTable, type Row } from './table.ts';
  */
 export const restart = async (): Promise<void> => {
   const rows: Row[] = [];
-  for (const [story, play] of Object.entries(stories)) rows.push(await delayRow(story, play));
+  for (const [story, play] of Object.entries(scenarios)) rows.push(await delayRow(story, play));
   printTable(`Seconds from publishing the endpoint until ECS is called, over ${runs} simulated runs per row`, rows, [
     'The simulation delivers the Parameter Store event immediately. AWS does not guarantee a delivery time, and any delay is additional.',
   ]);
-  printTable(`Restarts of a service with three datastores`, await gatheringRows());
+  printTable(`Restarts of a service with three datastores`, await batchingRows());
   await printFollows();
 };
 
-const stories: Readonly<Record<string, Scenario['play']>> = {
+const scenarios: Readonly<Record<string, Scenario['play']>> = {
   'a failover': failOver,
   'a failover whose event is lost': (stage) => {
     stage.events.set({ lose: 1 });
@@ -30,7 +30,7 @@ const stories: Readonly<Record<string, Scenario['play']>> = {
 const delayRow = async (story: string, move: Scenario['play']): Promise<Row> => {
   const delays: number[] = [];
   for (let seed = 1; seed <= runs; seed++) {
-    const { history } = await played(seed, 'two', async (stage) => {
+    const { history } = await runRestartScenario(seed, 'two', async (stage) => {
       await move(stage);
       await stage.until('the call', () => stage.ecs.restarts(standby).length > 0, { within: 3 * minute });
     });
@@ -46,11 +46,11 @@ const delayRow = async (story: string, move: Scenario['play']): Promise<Row> => 
  * Two datastores move, and the service's wait for the third times out. The third moves later. A run only counts if the
  * first two were published within 30 s of each other.
  */
-const gatheringRows = async (): Promise<readonly Row[]> => {
+const batchingRows = async (): Promise<readonly Row[]> => {
   const seen: { gapMs: number; first: number; later: number }[] = [];
   for (let seed = 1; seed <= runs; seed++) {
     const counts = { first: 0, later: 0 };
-    const { record } = await played(seed, 'several', async (stage) => {
+    const { record } = await runRestartScenario(seed, 'several', async (stage) => {
       const move = (name: string, to: string) => stage.of(name).people.start(to, { mode: 'switchover' });
       await move('sessions', standby);
       await stage.advance((seed / runs) * 36 * second);

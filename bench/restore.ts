@@ -5,9 +5,9 @@ import { largest, median, printTable } from './table.ts';
 const runs = 20;
 const minuteMs = 60_000;
 const limitSeconds = 15;
-const [home, away] = ['us-east-1', 'us-west-2'];
+const [home, recoveryRegion] = ['us-east-1', 'us-west-2'];
 
-const losses: Readonly<Record<string, (stage: Stage) => void>> = {
+const outages: Readonly<Record<string, (stage: Stage) => void>> = {
   'dead cache': (stage) => stage.caches.kill(home),
   'lost Region': (stage) => stage.network.blackout(home),
 };
@@ -18,9 +18,9 @@ const losses: Readonly<Record<string, (stage: Stage) => void>> = {
  */
 export const restore = async (): Promise<void> => {
   const rows = [];
-  for (const [row, lose] of Object.entries(losses)) {
+  for (const [row, startOutage] of Object.entries(outages)) {
     const times: number[] = [];
-    for (let seed = 1; seed <= runs; seed++) times.push((await measure(lose, seed)) / 1000);
+    for (let seed = 1; seed <= runs; seed++) times.push((await measure(startOutage, seed)) / 1000);
     rows.push({
       row,
       'median s': Number(median(times).toFixed(1)),
@@ -33,23 +33,27 @@ export const restore = async (): Promise<void> => {
   ]);
 };
 
-const measure = async (lose: (stage: Stage) => void, seed: number): Promise<number> => {
+const measure = async (startOutage: (stage: Stage) => void, seed: number): Promise<number> => {
   const times: number[] = [];
   const play = async (stage: Stage): Promise<void> => {
     const start = (region: string, workflow: string) =>
       stage.people.start(region, { datastore: undefined, cache: 'catalog' }, { workflow });
     const next = (name: string) =>
-      stage.next(name, (entry: Entry) => entry.kind === 'effect' && entry.name === name && entry.region === away, {
-        within: 60 * minuteMs,
-      });
+      stage.next(
+        name,
+        (entry: Entry) => entry.kind === 'effect' && entry.name === name && entry.region === recoveryRegion,
+        {
+          within: 60 * minuteMs,
+        },
+      );
     stage.elasticache.delays.createCluster = Math.round((5 + 50 * stage.random()) * minuteMs);
     await start(home, 'backup');
     await stage.advance(6 * minuteMs);
-    lose(stage);
+    startOutage(stage);
     await stage.advance(5 * minuteMs);
-    await start(away, 'restore');
+    await start(recoveryRegion, 'restore');
     const available = await next('elasticache:created');
-    await stage.until('the parameter', () => stage.see.published(away)?.primaryRegion === away, {
+    await stage.until('the parameter', () => stage.see.published(recoveryRegion)?.primaryRegion === recoveryRegion, {
       within: 5 * minuteMs,
       every: 100,
     });

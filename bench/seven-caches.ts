@@ -1,7 +1,7 @@
 import { hourMs, minuteMs } from '../functions/shared/time.ts';
 import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
 import { type Gdf, openGdf } from '../test/stage/actors/gdf.ts';
-import { asInitWrites, backUpAll, wakesIn } from '../test/stage/nights.ts';
+import { backUpAll, collectIncidents, initDefaults } from '../test/stage/nights.ts';
 import { printTable, type Row } from './table.ts';
 
 const columns = 100;
@@ -14,12 +14,12 @@ const commands = ['gdf approve --all', 'gdf restore --all'];
 export const sevenCaches = async (): Promise<void> => {
   const grouped = await measure('grouped', 20 * minuteMs);
   const long = await measure('grouped', 6 * hourMs);
-  const apart = await measure(true, 20 * minuteMs);
+  const ungrouped = await measure(true, 20 * minuteMs);
   const rows = Object.keys(grouped).map((what) => ({
     what,
     'gdf init defaults': grouped[what] ?? '',
     'back after 6 h': long[what] ?? '',
-    'fewerWakes: true': apart[what] ?? '',
+    'fewerWakes: true': ungrouped[what] ?? '',
   }));
   printTable('An outage of a Region with seven caches', rows, [
     `One simulated run each, with a pager and a terminal of ${columns} columns. By default, the Region recovers 20 minutes after the restores.`,
@@ -30,16 +30,19 @@ const measure = async (fewerWakes: Scenario['fewerWakes'], backAfterMs: number):
   let row: Row = {};
   const play = async (stage: Stage): Promise<void> => {
     const gdf = openGdf(stage, columns);
-    row = await night(stage, { gdf: gdf.run, backAfterMs }).finally(gdf.close);
+    row = await simulateOutage(stage, { gdf: gdf.run, backAfterMs }).finally(gdf.close);
   };
   const pace = { writeEveryMs: minuteMs, lookEveryMs: minuteMs };
-  const scenario: Scenario = { name: 'seven', about: '', ...asInitWrites, shape: 'seven', fewerWakes, pace, play };
+  const scenario: Scenario = { name: 'seven', about: '', ...initDefaults, shape: 'seven', fewerWakes, pace, play };
   const { failure } = await simulateRun({ seed: 1, scenario, patienceMs: 0 });
   if (failure) throw failure;
   return row;
 };
 
-const night = async (stage: Stage, { gdf, backAfterMs }: { gdf: Gdf['run']; backAfterMs: number }): Promise<Row> => {
+const simulateOutage = async (
+  stage: Stage,
+  { gdf, backAfterMs }: { gdf: Gdf['run']; backAfterMs: number },
+): Promise<Row> => {
   const { network, primary, advance } = stage;
   const statusLines = async (): Promise<number> => (await gdf('gdf status')).text.split('\n').length;
   await backUpAll(stage, gdf);
@@ -47,20 +50,20 @@ const night = async (stage: Stage, { gdf, backAfterMs }: { gdf: Gdf['run']; back
   await advance(backAfterMs > hourMs ? 2.2 * hourMs : 10 * minuteMs);
   const row: Record<string, string | number> = { 'lines of gdf status, healthy': await statusLines() };
   const lostAt = stage.now();
-  const atLoss = await wakesIn(stage, async () => {
+  const outageIncidents = await collectIncidents(stage, async () => {
     network.blackout(primary);
     await advance(5 * minuteMs);
     Object.assign(row, { 'lines of gdf status, during the outage': await statusLines() }, await recover(stage, gdf));
     await advance(backAfterMs);
   });
-  const atReturn = await wakesIn(stage, () => {
+  const recoveryIncidents = await collectIncidents(stage, () => {
     network.heal(primary);
     return advance(20 * minuteMs);
   });
-  const first = atLoss.find(({ key }) => key.includes('/ALARM'));
+  const first = outageIncidents.find(({ key }) => key.includes('/ALARM'));
   return {
-    'incidents before recovery': atLoss.length,
-    'incidents on recovery': atReturn.length,
+    'incidents before recovery': outageIncidents.length,
+    'incidents on recovery': recoveryIncidents.length,
     'first incident for a backed-up cache, s': seconds(Number(first?.at) - lostAt),
     ...row,
   };

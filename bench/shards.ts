@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import { wholeCore } from '../functions/contract/cache-access.ts';
-import { functionMemoryFor, memoryInForce } from '../functions/readiness/function-memory.ts';
+import { fullCoreMemoryMb } from '../functions/contract/cache-access.ts';
+import { functionMemoryFor, getEffectiveMemory } from '../functions/readiness/function-memory.ts';
 import { requireForDependencies } from '../infra/bundle-functions.ts';
 import { freePort } from '../sandbox/world/datastores.ts';
-import { functionsLogin, Servers } from './production/servers.ts';
-import type { Costs, Order } from './shards/reader.ts';
+import { functionCredentials, Servers } from './production/servers.ts';
+import type { Costs, ReaderRequest } from './shards/reader.ts';
 import { median, printTable, type Row } from './table.ts';
 
 const sizes = [3, 30, 90, 500];
@@ -25,17 +25,17 @@ export const shards = async (): Promise<void> => {
     const rows: Row[] = [];
     for (const tls of [true, false]) {
       const { port } = await servers.start({ ip: '127.0.0.1', port: await freePort(), tls });
-      const target = { host, port, tls, ca: servers.certificate.ca, cluster: true, credentials: functionsLogin };
+      const target = { host, port, tls, ca: servers.certificate.ca, cluster: true, credentials: functionCredentials };
       for (const shards of sizes) {
-        const memory = memoryInForce({ access: { tls }, functionMemory: functionMemoryFor(shards) });
-        const order: Order = { target, shards, rounds, share: memory / wholeCore };
-        const { stdout } = await promisify(execFile)(process.execPath, [reader, JSON.stringify(order)]);
-        rows.push(rowOf(order, JSON.parse(stdout)));
+        const memory = getEffectiveMemory({ access: { tls }, functionMemory: functionMemoryFor(shards) });
+        const request: ReaderRequest = { target, shards, rounds, share: memory / fullCoreMemoryMb };
+        const { stdout } = await promisify(execFile)(process.execPath, [reader, JSON.stringify(request)]);
+        rows.push(buildRow(request, JSON.parse(stdout)));
       }
     }
     printTable('One read of both caches and one fence, by number of shards', rows, [
       `CPU time and peak memory are measured: the median of ${rounds} reads against one real server that stands in for all shards.`,
-      `"In Lambda" is an estimate: the CPU time divided by the fraction of a core that functionMemory provides (${wholeCore} MB is one core). Network and DNS time is not included.`,
+      `"In Lambda" is an estimate: the CPU time divided by the fraction of a core that functionMemory provides (${fullCoreMemoryMb} MB is one core). Network and DNS time is not included.`,
     ]);
   } finally {
     rmSync(folder, { recursive: true });
@@ -52,13 +52,13 @@ const bundleReader = async (folder: string): Promise<string> => {
   return outfile;
 };
 
-const rowOf = ({ target: { tls }, shards, share }: Order, { looks, fence, peakMb }: Costs): Row => {
+const buildRow = ({ target: { tls }, shards, share }: ReaderRequest, { looks, fence, peakMb }: Costs): Row => {
   const inLambda = (cpuMs: number): number => Math.round(cpuMs / share);
   const cpuMs = median(looks.map(({ cpuMs }) => cpuMs));
   return {
     TLS: tls ? 'yes' : 'no',
     shards,
-    functionMemory: Math.round(share * wholeCore),
+    functionMemory: Math.round(share * fullCoreMemoryMb),
     'read CPU ms': Math.round(cpuMs),
     'in Lambda ms': inLambda(cpuMs),
     'first in Lambda ms': inLambda(looks[0]?.cpuMs ?? 0),

@@ -1,5 +1,5 @@
-import { type Moved, moveOnce } from './switchover/move.ts';
-import { promotionMs, settled, startStage } from './switchover/stage.ts';
+import { moveOnce, type SwitchoverResult } from './switchover/move.ts';
+import { promotionMs, startStage, waitUntilSettled } from './switchover/stage.ts';
 import { largest, median, printTable } from './table.ts';
 
 /** The number of switchovers of each kind: uninterrupted, and stopped at a random moment. */
@@ -8,13 +8,13 @@ const rounds = 50;
 /** Moves the primary back and forth on real servers while two clients write continuously. */
 export const switchovers = async (): Promise<void> => {
   const stage = await startStage();
-  const whole: Moved[] = [];
-  const stopped: Moved[] = [];
+  const uninterrupted: SwitchoverResult[] = [];
+  const stopped: SwitchoverResult[] = [];
   try {
-    await settled(stage);
+    await waitUntilSettled(stage);
     // The uninterrupted switchovers come first, because a run has to wait a minute after a stopped run.
     for (const [moves, isStopped] of [
-      [whole, false],
+      [uninterrupted, false],
       [stopped, true],
     ] as const)
       while (moves.length < rounds) {
@@ -22,17 +22,17 @@ export const switchovers = async (): Promise<void> => {
         if (moves.length % 10 === 0)
           console.error(`${moves.length} of ${rounds}${isStopped ? ' stopped' : ''} switchovers`);
       }
-    report(whole, stopped);
+    report(uninterrupted, stopped);
   } finally {
     await Promise.all(stage.clients.map((client) => client.stop()));
     await stage.world.stop();
   }
 };
 
-const report = (whole: readonly Moved[], stopped: readonly Moved[]): void => {
+const report = (uninterrupted: readonly SwitchoverResult[], stopped: readonly SwitchoverResult[]): void => {
   printTable(
     'Switchovers on real servers, with two clients writing continuously',
-    [rowOf('uninterrupted', whole), rowOf('stopped at a random moment', stopped)],
+    [buildRow('uninterrupted', uninterrupted), buildRow('stopped at a random moment', stopped)],
     [
       `A promotion takes ${inSeconds(promotionMs)} s here. The last two columns show how much longer than that clients waited.`,
       `After a run was stopped, the old primary blocked writes for at most ${inSeconds(largest(stopped.map(({ fencedMs = 0 }) => fencedMs)))} s.`,
@@ -40,7 +40,7 @@ const report = (whole: readonly Moved[], stopped: readonly Moved[]): void => {
   );
 };
 
-const rowOf = (runs: string, moves: readonly Moved[]) => {
+const buildRow = (runs: string, moves: readonly SwitchoverResult[]) => {
   const beyond = moves.map(({ waitMs }) => Math.max(0, waitMs - promotionMs));
   const proven = moves.filter(({ outcome }) => outcome === 'lossless');
   return {

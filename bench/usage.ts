@@ -36,13 +36,13 @@ const lineOverhead = 26;
 
 /** Returns the billable usage for these history entries. */
 export const usedIn = (entries: readonly Entry[], world: Functions): Usage =>
-  entries.reduce((all: Usage, entry) => sum(all, usedBy(entry, world)), {});
+  entries.reduce((all: Usage, entry) => sum(all, entryUsage(entry, world)), {});
 
 interface Functions {
   readonly lambda: { readonly find: (name: string, region: string) => { readonly memoryMb: number } | undefined };
 }
 
-const usedBy = ({ kind, name, region, detail = {} }: Entry, { lambda }: Functions): Usage => {
+const entryUsage = ({ kind, name, region, detail = {} }: Entry, { lambda }: Functions): Usage => {
   switch (kind) {
     case 'function': {
       if (detail.phase !== 'end' && detail.phase !== 'cold') return {};
@@ -63,7 +63,7 @@ const usedBy = ({ kind, name, region, detail = {} }: Entry, { lambda }: Function
     case 'page':
       return { page: 1 };
     case 'call':
-      return sum(usedByCall(name, Object(detail.input)), detail.function === undefined ? {} : work);
+      return sum(callUsage(name, Object(detail.input)), detail.function === undefined ? {} : work);
     default:
       return {};
   }
@@ -75,7 +75,7 @@ interface Input {
   readonly Item?: unknown;
 }
 
-const usedByCall = (name: string, input: Input): Usage => {
+const callUsage = (name: string, input: Input): Usage => {
   switch (name) {
     case 'monitoring:DescribeAlarms':
       return { cloudwatchRequest: 1 };
@@ -102,17 +102,17 @@ const usedByCall = (name: string, input: Input): Usage => {
  * The services whose routine calls are management events in CloudTrail. The other frequently called services log data
  * events.
  */
-const managed = /^(ecs|elasticache|ssm|secretsmanager):/;
+const managementServices = /^(ecs|elasticache|ssm|secretsmanager):/;
 
 /**
  * Counts the management events that CloudTrail would record for these entries, ignoring a few calls per hour to other
  * services.
  */
 export const managementEvents = (entries: readonly Entry[]): number =>
-  entries.filter(({ kind, name }) => kind === 'call' && managed.test(name)).length;
+  entries.filter(({ kind, name }) => kind === 'call' && managementServices.test(name)).length;
 
 /** Returns the usage that is the same every month: the alarms in the templates, and queue polling. */
-export const standing = ({ stacks }: Assembly): Usage =>
+export const fixedMonthlyUsage = ({ stacks }: Assembly): Usage =>
   sum(
     ...stacks
       .flatMap(({ template }) => Object.values(template.Resources))

@@ -5,12 +5,12 @@ import { printTable } from './table.ts';
 
 const seeds = [1, 2, 3];
 
-interface Night extends Omit<Scenario, 'name'> {
+interface OnCallScenario extends Omit<Scenario, 'name'> {
   /** The row also shows when the first incident opened. */
   readonly isTimed?: true;
 }
 
-const nights: readonly Night[] = [
+const scenarios: readonly OnCallScenario[] = [
   { about: 'a 35 s node failover and a 60 s resync', play: night.maintenance },
   { about: 'a Region outage, the approval, the recovery and the failback', play: night.failoverAndBack('up') },
   {
@@ -40,12 +40,16 @@ const nights: readonly Night[] = [
 /** Counts the incidents that a pager opens in some typical on-call scenarios. */
 export const wakes = async (): Promise<void> => {
   const rows = [];
-  for (const each of nights)
+  for (const each of scenarios)
     rows.push({
       what: each.about,
-      'gdf init defaults': await wakesOf(each),
-      'without fewerWakes': await wakesOf({ ...each, fewerWakes: undefined }),
-      'with neither setting': await wakesOf({ ...each, fewerWakes: undefined, wakeOnCompositeAlarms: undefined }),
+      'gdf init defaults': await countIncidents(each),
+      'without fewerWakes': await countIncidents({ ...each, fewerWakes: undefined }),
+      'with neither setting': await countIncidents({
+        ...each,
+        fewerWakes: undefined,
+        wakeOnCompositeAlarms: undefined,
+      }),
     });
   printTable('Pager incidents', rows, [
     `${seeds.length} simulated runs per row, with a pager. gdf init writes fewerWakes: 'grouped' and wakeOnCompositeAlarms: false.`,
@@ -53,16 +57,16 @@ export const wakes = async (): Promise<void> => {
 };
 
 /** Returns the distinct incident counts across the seeds. */
-const wakesOf = async ({ isTimed, ...played }: Night): Promise<string> => {
+const countIncidents = async ({ isTimed, ...settings }: OnCallScenario): Promise<string> => {
   const runs: { readonly incidents: readonly Incident[]; readonly from: number }[] = [];
   const play = async (stage: Stage): Promise<void> => {
     await stage.advance(Math.floor(stage.random() * 60_000));
-    runs.push({ from: stage.now(), incidents: await night.wakesIn(stage, played.play) });
+    runs.push({ from: stage.now(), incidents: await night.collectIncidents(stage, settings.play) });
   };
   for (const seed of seeds) {
-    const scenario = { name: 'wakes', ...night.asInitWrites, ...played, play };
+    const scenario = { name: 'wakes', ...night.initDefaults, ...settings, play };
     const { failure } = await simulateRun({ seed, scenario, patienceMs: 0 });
-    if (failure) throw new Error(`${played.about}, seed ${seed}: ${failure.message}`);
+    if (failure) throw new Error(`${settings.about}, seed ${seed}: ${failure.message}`);
   }
   const counts = [...new Set(runs.map(({ incidents }) => incidents.length))].toSorted().join(' or ');
   const waitsMs = runs.flatMap(({ incidents: [first], from }) => (first ? first.at - from : []));

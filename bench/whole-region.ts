@@ -1,6 +1,6 @@
 import { evacuate } from '../cli/evacuate/evacuate.ts';
-import { atOnce } from '../cli/evacuate/move-all.ts';
-import { answerAll } from '../cli/operator/answer-all.ts';
+import { maxConcurrentMoves } from '../cli/evacuate/move-all.ts';
+import { respondToAllRequests } from '../cli/operator/respond-to-all.ts';
 import type { Policy } from '../functions/contract/policy.ts';
 import { recordedDialogue } from '../test/cli/recorded-dialogue.ts';
 import { minute } from '../test/scenarios/moves.ts';
@@ -17,13 +17,17 @@ const note = `${count} datastores with the economy profile, simulated under the 
  * with `approve --all`.
  */
 export const lostRegion = (automation: Policy['automation']) => async (): Promise<void> => {
-  const { row } = await played({ automation }, async (stage) => {
+  const { row } = await runScenario({ automation }, async (stage) => {
     const { preferred, see } = stage;
     stage.network.blackout(stage.primary);
     if (automation === 'approve') {
-      const asking = () => see.pages(preferred).filter(({ detail }) => String(detail?.subject).startsWith('APPROVE?'));
-      await stage.until('all approval requests', () => asking().length >= count, { within: 10 * minute, every: 5000 });
-      await answerAll(stage.session, { by: 'ada' }, recordedDialogue());
+      const approvalRequests = () =>
+        see.pages(preferred).filter(({ detail }) => String(detail?.subject).startsWith('APPROVE?'));
+      await stage.until('all approval requests', () => approvalRequests().length >= count, {
+        within: 10 * minute,
+        every: 5000,
+      });
+      await respondToAllRequests(stage.session, { by: 'ada' }, recordedDialogue());
     }
     const published = () => publicationsIn(stage, preferred);
     // Anything still unpublished by then shows up in the table.
@@ -42,13 +46,13 @@ export const lostRegion = (automation: Policy['automation']) => async (): Promis
 
 /** Measures a planned evacuation of 39 datastores, from starting the command until it prints its last table. */
 export const evacuation = async (): Promise<void> => {
-  const { row, writes } = await played({}, async (stage) => {
+  const { row, writes } = await runScenario({}, async (stage) => {
     const startedAt = stage.now();
     const dialogue = recordedDialogue();
     const status = await evacuate(stage.session, { from: stage.primary, names: [] }, dialogue);
     if (status !== 0) throw new Error(`gdf evacuate exited with ${status}:\n${dialogue.text()}`);
     const tookMs = stage.now() - startedAt;
-    const roundsMs = (1 + Math.ceil((count - 1) / atOnce)) * stage.elasticache.delays.promotionVisible;
+    const roundsMs = (1 + Math.ceil((count - 1) / maxConcurrentMoves)) * stage.elasticache.delays.promotionVisible;
     return { 'took s': seconds(tookMs), 'promotions s': seconds(roundsMs), ratio: (tookMs / roundsMs).toFixed(2) };
   });
   const rows = [{ ...row, 'writes acknowledged': writes.acknowledged, 'writes lost': writes.lost }];
@@ -60,7 +64,7 @@ export const evacuation = async (): Promise<void> => {
 const seconds = (ms: number): number => Math.round(ms / 1000);
 
 /** Simulates one run, and throws if it violated a guarantee. */
-const played = async (policy: Partial<Policy>, play: (stage: Stage) => Promise<Row>) => {
+const runScenario = async (policy: Partial<Policy>, play: (stage: Stage) => Promise<Row>) => {
   let row: Row = {};
   const scenario: Scenario = {
     name: 'whole-region',

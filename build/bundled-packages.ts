@@ -13,16 +13,19 @@ export interface Package {
 }
 
 /** Lists the packages that contribute code to the bundles. Each version appears once, in a deterministic order. */
-export const packagesIn = (bundles: readonly Metafile[], root: string): readonly Package[] => {
+export const listBundledPackages = (bundles: readonly Metafile[], root: string): readonly Package[] => {
   const files = bundles.flatMap(({ outputs }) => Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs)));
-  const packages = [...new Set(files.flatMap(folderOf))].sort().map((folder) => packageAt(path.join(root, folder)));
+  const packages = [...new Set(files.flatMap(findPackageFolder))]
+    .sort()
+    .map((folder) => readPackage(path.join(root, folder)));
   return [...new Map(packages.map((each) => [`${each.name}@${each.version}`, each])).values()];
 };
 
-export const packageAt = (folder: string): Package => ({
+export const readPackage = (folder: string): Package => ({
   ...JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')),
   folder,
 });
 
 /** Returns the package folder that contains a file, such as `node_modules/@scope/name`, or nothing if there is none. */
-const folderOf = (file: string): string[] => /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.slice(0, 1) ?? [];
+const findPackageFolder = (file: string): string[] =>
+  /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.slice(0, 1) ?? [];

@@ -12,12 +12,12 @@ export const writeDeclarations = async (folder: string): Promise<void> => {
 
   // tsc emits a declaration for every imported module, even if no exported type refers to it.
   const used = new Set(['infra/index.d.ts', 'client/endpoint.d.ts'].map((name) => path.join(folder, name)));
-  for (const file of used) for (const imported of importsOf(file)) used.add(imported);
+  for (const file of used) for (const imported of listImports(file)) used.add(imported);
   for (const name of globSync('**/*.d.ts', { cwd: folder }))
     if (!used.has(path.join(folder, name))) rmSync(path.join(folder, name));
 };
 
-const importsOf = (file: string): readonly string[] =>
+const listImports = (file: string): readonly string[] =>
   [...readFileSync(file, 'utf8').matchAll(/(?:from |import[ (])['"](\.[^'"]*)\.[jt]s['"]/g)].map(([, name]) =>
     path.resolve(path.dirname(file), `${name}.d.ts`),
   );

@@ -3,12 +3,12 @@ import path from 'node:path';
 import type { Package } from './bundled-packages.ts';
 
 /** Concatenates the packages' licence texts. Identical texts appear only once. */
-export const licencesOf = (packages: readonly Package[]): string =>
-  [...Map.groupBy(packages, textOf)]
-    .map(([text, these]) => `${these.map(({ name, version }) => `${name} ${version}`).join('\n')}\n\n${text.trim()}\n`)
+export const formatLicences = (packages: readonly Package[]): string =>
+  [...Map.groupBy(packages, readLicenceText)]
+    .map(([text, group]) => `${group.map(({ name, version }) => `${name} ${version}`).join('\n')}\n\n${text.trim()}\n`)
     .join(`\n${'-'.repeat(80)}\n\n`);
 
-const textOf = ({ folder, license, author, homepage }: Package): string => {
+const readLicenceText = ({ folder, license, author, homepage }: Package): string => {
   const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
   if (file !== undefined) return readFileSync(path.join(folder, file), 'utf8');
   // Some packages declare a licence but do not include its text.

@@ -11,7 +11,7 @@ export const loadCdk = async () => {
     return { App: require('aws-cdk-lib').App, addFailoverStacks: require('../index.js').addFailoverStacks };
   } catch (cause) {
     if (Object(cause).code !== 'MODULE_NOT_FOUND') throw cause;
-    const command = `npm install${whereInstalled()} aws-cdk-lib constructs`;
+    const command = `npm install${getInstallOption()} aws-cdk-lib constructs`;
     throw new NotSynthesised(
       `this command requires the CDK library to be installed alongside this package: ${command}`,
       { cause },
@@ -22,7 +22,7 @@ export const loadCdk = async () => {
 /**
  * Returns the npm option that installs alongside this package. A missing package.json indicates a global installation.
  */
-const whereInstalled = (): string => {
+const getInstallOption = (): string => {
   const [project = ''] = import.meta.dirname.split(`${path.sep}node_modules${path.sep}`);
   if (!existsSync(path.join(project, 'package.json'))) return ' --global';
   return project === process.cwd() ? '' : ` --prefix ${shellWord(project)}`;

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Metafile, Plugin } from 'esbuild';
 import { requireForDependencies } from '../infra/bundle-functions.ts';
-import { instead } from './instead.ts';
-import { written } from './written.ts';
+import { replaceModule } from './replace-module.ts';
+import { writeBundle } from './write-bundle.ts';
 
 const root = path.join(import.meta.dirname, '..');
 
@@ -36,7 +36,7 @@ const bundledThreads: Plugin = {
  * locates files by relative path, so that folder must be at the same depth as `cli/` and `sandbox/`.
  */
 export const bundlePrograms = (outdir: string): Promise<Metafile> =>
-  written({
+  writeBundle({
     entryPoints: programs.map((name) => path.join(root, name)),
     outdir,
     outbase: root,
@@ -50,9 +50,9 @@ export const bundlePrograms = (outdir: string): Promise<Metafile> =>
     // The functions target Lambda's Node version. Their threads get the polyfills through `preload`.
     inject: [path.join(import.meta.dirname, 'node-20.ts')],
     plugins: [
-      instead('checkout', 'packaged-programs'),
-      instead('assembly', 'packaged-assembly'),
-      instead('load-cdk', 'packaged-cdk'),
+      replaceModule('checkout', 'packaged-programs'),
+      replaceModule('assembly', 'packaged-assembly'),
+      replaceModule('load-cdk', 'packaged-cdk'),
       bundledThreads,
     ],
   });

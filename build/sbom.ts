@@ -1,12 +1,12 @@
-import { type Package, packageAt } from './bundled-packages.ts';
+import { type Package, readPackage } from './bundled-packages.ts';
 
 /**
  * Lists the bundled packages in a CycloneDX document, because scanners cannot detect them in minified code. The
  * timestamp and serial number are omitted to keep the build reproducible. https://cyclonedx.org/docs/1.6/json/
  */
-export const sbomOf = (packages: readonly Package[], root: string): string => {
-  const component = componentOf(packageAt(root));
-  const components = packages.map(componentOf);
+export const buildSbom = (packages: readonly Package[], root: string): string => {
+  const component = toComponent(readPackage(root));
+  const components = packages.map(toComponent);
   const dependencies = [{ ref: component.purl, dependsOn: components.map(({ purl }) => purl) }];
   const sbom = {
     bomFormat: 'CycloneDX',
@@ -19,7 +19,7 @@ export const sbomOf = (packages: readonly Package[], root: string): string => {
   return `${JSON.stringify(sbom, undefined, 2)}\n`;
 };
 
-const componentOf = ({ name, version, license }: Package) => {
+const toComponent = ({ name, version, license }: Package) => {
   const purl = `pkg:npm/${name.replace('@', '%40')}@${encodeURIComponent(version)}`;
   return {
     type: 'library',

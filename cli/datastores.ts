@@ -1,32 +1,33 @@
 import type { BackedUpCache } from '../functions/contract/backups.ts';
 import type { Config, Datastore } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { known } from './nearest.ts';
 import { gdf } from './programs.ts';
+import { requireOneOf } from './require-one-of.ts';
 import { UsageError } from './usage-error.ts';
 
-export type Named = readonly [name: string, datastore: Datastore];
+export type NamedDatastore = readonly [name: string, datastore: Datastore];
 
 /** Returns the specified datastore, or all datastores if no name is given. Throws `UsageError` if there is no match. */
-export const datastoresNamed = (config: Config, name: string | undefined): readonly Named[] => {
+export const selectDatastores = (config: Config, name: string | undefined): readonly NamedDatastore[] => {
   const all = Object.entries(config.datastores);
-  return name === undefined && all.length > 0 ? all : [theDatastore(config, name)];
+  return name === undefined && all.length > 0 ? all : [resolveDatastore(config, name)];
 };
 
 /**
  * Resolves a datastore or backed-up cache by name. The name is optional if there is only one. Throws `UsageError` if
  * there is no match.
  */
-export const subjectNamed = (
+export const resolveSubject = (
   { datastores, backups = {} }: Config,
   name: string | undefined,
 ): { readonly name: string; readonly regions: readonly Region[] } => {
   const subjects = [...Object.keys(datastores), ...Object.keys(backups)];
-  const wanted = name ?? (subjects.length === 1 ? subjects[0] : undefined);
-  const chosen = wanted === undefined ? undefined : known('datastore or backed-up cache', wanted, subjects);
+  const requested = name ?? (subjects.length === 1 ? subjects[0] : undefined);
+  const chosen =
+    requested === undefined ? undefined : requireOneOf('datastore or backed-up cache', requested, subjects);
   const cache = backups[chosen ?? ''];
   if (chosen !== undefined && cache) return { name: chosen, regions: Object.keys(cache.replicationGroups) };
-  const [datastore, { replicationGroups }] = theDatastore({ datastores }, chosen);
+  const [datastore, { replicationGroups }] = resolveDatastore({ datastores }, chosen);
   return { name: datastore, regions: Object.keys(replicationGroups) };
 };
 
@@ -34,10 +35,10 @@ export const subjectNamed = (
  * Resolves a datastore by name. The name is optional if there is only one. Throws `UsageError` if it is unknown or
  * ambiguous.
  */
-export const theDatastore = (
+export const resolveDatastore = (
   { datastores, backups }: Pick<Config, 'datastores' | 'backups'>,
   name: string | undefined,
-): Named => {
+): NamedDatastore => {
   const names = Object.keys(datastores);
   const [only, ...others] = names;
   if (name === undefined && others.length > 0) throw new UsageError(`specify a datastore: ${names.join(', ')}`);
@@ -45,7 +46,7 @@ export const theDatastore = (
     throw new UsageError(
       `${name} is a cache under \`backups\`, not a datastore: use ${gdf} restore, history or report`,
     );
-  const chosen = only === undefined ? '' : known('datastore', name ?? only, names);
+  const chosen = only === undefined ? '' : requireOneOf('datastore', name ?? only, names);
   const datastore = datastores[chosen];
   if (datastore === undefined) throw new UsageError('the configuration does not contain any datastores');
   return [chosen, datastore];
@@ -55,18 +56,18 @@ export const theDatastore = (
  * Resolves a backed-up cache by name. The name is optional if there is only one. Throws `UsageError` if it is unknown
  * or ambiguous.
  */
-export const theCache = (
+export const resolveCache = (
   { datastores, backups = {} }: Config,
-  typed: string | undefined,
+  requestedName: string | undefined,
 ): readonly [string, BackedUpCache] => {
   const all = Object.entries(backups);
   const names = Object.keys(backups);
   const [first] = all;
   if (!first) throw new UsageError('no caches are backed up: add one to `backups` in the configuration and deploy');
-  if (typed === undefined && names.length > 1) throw new UsageError(`specify a cache: ${names.join(', ')}`);
-  if (typed !== undefined && Object.hasOwn(datastores, typed))
-    throw new UsageError(`${typed} is a datastore, not a backed-up cache: choose from ${names.join(', ')}`);
-  const name = known('backed-up cache', typed ?? first[0], names);
+  if (requestedName === undefined && names.length > 1) throw new UsageError(`specify a cache: ${names.join(', ')}`);
+  if (requestedName !== undefined && Object.hasOwn(datastores, requestedName))
+    throw new UsageError(`${requestedName} is a datastore, not a backed-up cache: choose from ${names.join(', ')}`);
+  const name = requireOneOf('backed-up cache', requestedName ?? first[0], names);
   return all.find(([each]) => each === name) ?? first;
 };
 
@@ -74,7 +75,10 @@ export const theCache = (
  * Returns the specified member Region, or all of them if none is given. Throws `UsageError` with a suggestion if the
  * Region is unknown.
  */
-export const membersNamed = ([name, { replicationGroups }]: Named, region: string | undefined): readonly Region[] => {
+export const selectMemberRegions = (
+  [name, { replicationGroups }]: NamedDatastore,
+  region: string | undefined,
+): readonly Region[] => {
   const members = Object.keys(replicationGroups);
-  return region === undefined ? members : [known(`Region of ${name}`, region, members)];
+  return region === undefined ? members : [requireOneOf(`Region of ${name}`, region, members)];
 };

@@ -6,14 +6,14 @@ import type { Region } from '../functions/contract/region.ts';
 import { variables } from '../functions/contract/settings.ts';
 import type { CallResult } from '../functions/ports.ts';
 import { valueIfAnswered } from '../functions/shared/call-result.ts';
-import { askInTime } from './aws/reach-aws.ts';
+import { callWithTimeout } from './aws/connect-to-aws.ts';
 import { reconcileVariables, type Variables } from './aws/reconcile-variables.ts';
 import type { Session } from './session.ts';
 import { terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
 /** The settings that are deployed in a Region for one datastore. They may differ from the local file. */
-export interface Deployed {
+export interface DeployedState {
   /** The Region was deployed with a configuration that differs from the local file. */
   readonly isOther: boolean;
   /** The datastore is not deployed in the Region. */
@@ -24,22 +24,22 @@ export interface Deployed {
 }
 
 /** Reads the deployed settings. Never rejects, and returns within `--timeout`. */
-export const readDeployed = (session: Session, region: Region, name: string): Promise<CallResult<Deployed>> =>
-  askInTime(session, region, async () =>
-    deployedBy(await reconcileVariables(session, region), { config: session.config, name }),
+export const readDeployed = (session: Session, region: Region, name: string): Promise<CallResult<DeployedState>> =>
+  callWithTimeout(session, region, async () =>
+    parseDeployedState(await reconcileVariables(session, region), { config: session.config, name }),
   );
 
 /**
  * A version 0.1 stack stores only the configuration hash. If it matches the local file, the settings are taken from the
  * file. Pure.
  */
-export const deployedBy = (
-  found: Variables,
+export const parseDeployedState = (
+  environment: Variables,
   { config, name }: { readonly config: Config; readonly name: string },
-): Deployed => {
-  const hash = found[variables.deployment]?.split('/')[0];
+): DeployedState => {
+  const hash = environment[variables.deployment]?.split('/')[0];
   const isSame = hash === configurationHash(config);
-  const settings = DeployedSettings.safeParse(parseJson(found[settingsVariable])).data;
+  const settings = DeployedSettings.safeParse(parseJson(environment[settingsVariable])).data;
   const inFile = isSame ? config.datastores[name] : undefined;
   const isListed = settings !== undefined && Object.hasOwn(settings, name);
   const [automation = inFile?.policy.automation, profile = inFile?.profile] = (isListed && settings[name]) || [];
@@ -52,20 +52,20 @@ export const deployedBy = (
 };
 
 /** Whether the stack, or the datastore in it, is known to be missing from the Region. Pure. */
-export const isUndeployed = (deployed: CallResult<Deployed>): boolean =>
+export const isUndeployed = (deployed: CallResult<DeployedState>): boolean =>
   deployed.outcome === 'answered' ? deployed.value.isMissing : deployed.code === 'ResourceNotFoundException';
 
-export const onOtherConfiguration = (regions: readonly Region[]): string =>
+export const describeConfigDrift = (regions: readonly Region[]): string =>
   `Your configuration file differs from what is deployed in ${regions.join(' and ')}.`;
 
 /**
  * Warns if a run would use different settings than the local file. Prints nothing if the deployed settings cannot be
  * read.
  */
-export const warnIfOtherIsDeployed = async (session: Session, region: Region): Promise<void> => {
+export const warnOnConfigDrift = async (session: Session, region: Region): Promise<void> => {
   if (valueIfAnswered(await readDeployed(session, region, ''))?.isOther)
     terminal.say({
-      text: `${onOtherConfiguration([region])} The run will use the deployed configuration.`,
+      text: `${describeConfigDrift([region])} The run will use the deployed configuration.`,
       style: 'warn',
     });
 };
@@ -74,7 +74,7 @@ export const warnIfOtherIsDeployed = async (session: Session, region: Region): P
  * Throws `UsageError` if the datastore is known not to be deployed in the Region, because the run would fail and page
  * the on-call engineer.
  */
-export const refuseUndeployed = async (session: Session, region: Region, name: string): Promise<void> => {
+export const assertDeployed = async (session: Session, region: Region, name: string): Promise<void> => {
   if (valueIfAnswered(await readDeployed(session, region, name))?.isMissing)
     throw new UsageError(`${name} is in your configuration file but is not deployed in ${region}: deploy it first`);
 };

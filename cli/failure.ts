@@ -1,13 +1,13 @@
 import type { CallResult } from '../functions/ports.ts';
-import { failureKindOf, isThrottled } from '../functions/shared/call-result.ts';
-import { deniedIn, policyInTheWay } from '../functions/shared/denial.ts';
+import { classifyCallFailure, isThrottled } from '../functions/shared/call-result.ts';
+import { describeBlockingPolicy, parseDeniedAction } from '../functions/shared/denial.ts';
 import { plainMessage } from '../functions/shared/errors.ts';
 import { interruptible } from './terminal.ts';
 import { shellWord } from './text.ts';
 import { OutcomeUnknown, UsageError } from './usage-error.ts';
 
 /** The target of a call, used to explain its failure. */
-export interface Place {
+export interface CallTarget {
   readonly region: string;
   readonly account: string;
   readonly profile?: string | undefined;
@@ -16,13 +16,13 @@ export interface Place {
   readonly isBeforeDeployment?: boolean;
 }
 
-type Rule = readonly [pattern: RegExp, line: (found: RegExpExecArray, place: Place) => string];
+type Rule = readonly [pattern: RegExp, line: (match: RegExpExecArray, target: CallTarget) => string];
 
-const login = ({ profile }: Place): string =>
+const loginHint = ({ profile }: CallTarget): string =>
   `aws sso login${profile === undefined ? '' : ` --profile ${shellWord(profile)}`}, or use new keys`;
 
 /** Network failures between this machine and AWS. They can also be the cause of a credential provider error. */
-const ofTheNetwork: readonly Rule[] = [
+const networkRules: readonly Rule[] = [
   [/\bProxyFailed: (.*)/, ([, text]) => `${text}: check HTTPS_PROXY and NO_PROXY`],
   [
     /\bCertificateRejected: ([^;]*)/,
@@ -36,27 +36,30 @@ const ofTheNetwork: readonly Rule[] = [
   ],
 ];
 
-const rejected =
+const rejectedCredentialsPattern =
   /^(UnrecognizedClient|InvalidClientTokenId|InvalidSignature|SignatureDoesNotMatch|IncompleteSignature|AuthFailure)/;
 
-const ofTheCredentials: readonly Rule[] = [
+const credentialRules: readonly Rule[] = [
   [
     /^\w*(ExpiredToken|RequestExpired|TokenRefreshRequired)|(session|token).{0,80}expired/i,
-    (_, place) => `the AWS credentials have expired: renew them (${login(place)})`,
+    (_, target) => `the AWS credentials have expired: renew them (${loginHint(target)})`,
   ],
   [
     /^(CredentialsProviderError|TokenProviderError): (.*)/,
-    ([, , text = ''], place) =>
-      `no AWS credentials: ${/from any providers/.test(text) ? 'none were found' : text.replace(/\.$/, '')}. Sign in (${login(place)}) or specify a --profile`,
+    ([, , text = ''], target) =>
+      `no AWS credentials: ${/from any providers/.test(text) ? 'none were found' : text.replace(/\.$/, '')}. Sign in (${loginHint(target)}) or specify a --profile`,
   ],
-  [rejected, (_, { region }) => `AWS rejected these credentials in ${region}: check the keys, or specify a --profile`],
+  [
+    rejectedCredentialsPattern,
+    (_, { region }) => `AWS rejected these credentials in ${region}: check the keys, or specify a --profile`,
+  ],
 ];
 
 /** Each rule matches an error formatted as `Name: message` and explains how to fix it. The first match wins. */
 const rules: readonly Rule[] = [
-  ...ofTheNetwork,
-  ...ofTheCredentials,
-  [/^(?:AccessDenied|AuthorizationError)\w*: (.*)/, ([, text = ''], place) => denial(text, place)],
+  ...networkRules,
+  ...credentialRules,
+  [/^(?:AccessDenied|AuthorizationError)\w*: (.*)/, ([, text = ''], target) => explainAccessDenied(text, target)],
   [
     /^Task(TimedOut|DoesNotExist)/,
     () => 'the approval request is closed: someone has already responded, or it has expired',
@@ -83,13 +86,13 @@ const rules: readonly Rule[] = [
   ],
 ];
 
-const denial = (text: string, place: Place): string => {
-  const policy = policyInTheWay(text);
-  if (policy !== undefined) return `access is denied in ${place.region}: ${policy}`;
-  const denied = deniedIn(text);
-  if (!denied) return `AWS denied access in ${place.region}: ${text}`;
+const explainAccessDenied = (text: string, target: CallTarget): string => {
+  const policy = describeBlockingPolicy(text);
+  if (policy !== undefined) return `access is denied in ${target.region}: ${policy}`;
+  const denied = parseDeniedAction(text);
+  if (!denied) return `AWS denied access in ${target.region}: ${text}`;
   const { action, resource = '*' } = denied;
-  return `the permission ${action} is missing in ${place.region}${resource === '*' ? '' : ` on ${resource}`}: ${whoHas(action, place)}`;
+  return `the permission ${action} is missing in ${target.region}${resource === '*' ? '' : ` on ${resource}`}: ${permissionHint(action, target)}`;
 };
 
 const managedPolicies: ReadonlyMap<string, string> = new Map([
@@ -98,8 +101,8 @@ const managedPolicies: ReadonlyMap<string, string> = new Map([
   ['route53', 'AmazonRoute53ReadOnlyAccess'],
 ]);
 
-const whoHas = (action: string, { isBeforeDeployment }: Place): string => {
-  const inOutput = (output: string): string => `the policy in the stack output ${output} grants it`;
+const permissionHint = (action: string, { isBeforeDeployment }: CallTarget): string => {
+  const stackOutputHint = (output: string): string => `the policy in the stack output ${output} grants it`;
   if (/^sts:/.test(action)) return "both the role's trust policy and the caller's policy must allow it";
   if (isBeforeDeployment) {
     const policy = managedPolicies.get(action.replace(/:.*/, ''));
@@ -107,58 +110,58 @@ const whoHas = (action: string, { isBeforeDeployment }: Place): string => {
       ? `the AWS managed policy ${policy} grants it`
       : 'docs/cli.md lists the permissions that gdf init requires';
   }
-  if (/^states:SendTask/.test(action)) return inOutput('ApproverPolicyArn');
+  if (/^states:SendTask/.test(action)) return stackOutputHint('ApproverPolicyArn');
   if (/^states:Start|^ssm:(Put|Delete)|^lambda:Invoke|^cloudwatch:Set/.test(action))
-    return inOutput('OperatorPolicyArn');
-  return inOutput('ReaderPolicyArn');
+    return stackOutputHint('OperatorPolicyArn');
+  return stackOutputHint('ReaderPolicyArn');
 };
 
 /** Explains a failed call in one line, with a remedy if one is known. */
-export const explain = (text: string, place: Place): string => {
+export const explainFailure = (text: string, target: CallTarget): string => {
   for (const [pattern, line] of rules) {
-    const found = pattern.exec(text);
-    if (found) return line(found, place);
+    const match = pattern.exec(text);
+    if (match) return line(match, target);
   }
-  if (text.startsWith(place.region)) return text;
+  if (text.startsWith(target.region)) return text;
   const [, code, message = text] = /^(\w+): (.*)$/.exec(text) ?? [];
   if (isThrottled({ name: code }))
-    return `AWS is throttling this account's calls in ${place.region}: try again in a few seconds`;
-  return `a call to ${place.region} failed: ${plainMessage(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
+    return `AWS is throttling this account's calls in ${target.region}: try again in a few seconds`;
+  return `a call to ${target.region} failed: ${plainMessage(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
 };
 
 /** Explains the calls that AWS rejected, listing each cause once. */
-export const refusalsAmong = (
+export const explainRejections = (
   results: readonly (CallResult<unknown> | undefined)[],
-  place: Place,
+  target: CallTarget,
 ): readonly string[] => [
-  ...new Set(results.flatMap((result) => (result?.outcome === 'refused' ? explain(result.detail, place) : []))),
+  ...new Set(results.flatMap((result) => (result?.outcome === 'refused' ? explainFailure(result.detail, target) : []))),
 ];
 
 /**
  * Whether a failure means that every call will fail, such as invalid credentials. Such a failure is reported only once.
  */
-export const concernsAllCalls = (text: string): boolean => ofTheCredentials.some(([pattern]) => pattern.test(text));
+export const isCredentialFailure = (text: string): boolean => credentialRules.some(([pattern]) => pattern.test(text));
 
 /**
  * Throws `UsageError` if the credentials are invalid and no Region responded. Credentials can be valid in some Regions
  * but not in others.
  */
-export const refuseBadCredentials = (
-  session: { readonly place: (region: string) => Place },
+export const assertValidCredentials = (
+  session: { readonly place: (region: string) => CallTarget },
   results: Iterable<readonly [region: string, result: CallResult<unknown>]>,
 ): void => {
   const all = [...results];
   if (all.some(([, { outcome }]) => outcome === 'answered')) return;
   for (const [region, result] of all)
-    if (result.outcome !== 'answered' && concernsAllCalls(result.detail))
-      throw new UsageError(explain(result.detail, session.place(region)));
+    if (result.outcome !== 'answered' && isCredentialFailure(result.detail))
+      throw new UsageError(explainFailure(result.detail, session.place(region)));
 };
 
 /** Whether a failure is caused by this machine's proxy or certificates. */
-export const isLocalNetworkFailure = (text: string): boolean => ofTheNetwork.some(([pattern]) => pattern.test(text));
+export const isLocalNetworkFailure = (text: string): boolean => networkRules.some(([pattern]) => pattern.test(text));
 
 /** Whether a Region does not recognise the credentials. A Region that is not enabled returns the same error. */
-export const isRejected = (text: string): boolean => rejected.test(text);
+export const isRejected = (text: string): boolean => rejectedCredentialsPattern.test(text);
 
 /** Formats an error as `Name: message`, keeping only the first line of the message. */
 export const errorText = (error: unknown): string => {
@@ -167,11 +170,13 @@ export const errorText = (error: unknown): string => {
 };
 
 /** Sends a call. If it fails, throws `UsageError` with an explanation. */
-export const asked = async <T>(place: Place, call: () => Promise<T>): Promise<T> => {
+export const callOrExplain = async <T>(target: CallTarget, call: () => Promise<T>): Promise<T> => {
   try {
     return await call();
   } catch (error) {
-    throw error instanceof UsageError ? error : new UsageError(explain(errorText(error), place), { cause: error });
+    throw error instanceof UsageError
+      ? error
+      : new UsageError(explainFailure(errorText(error), target), { cause: error });
   }
 };
 
@@ -181,17 +186,17 @@ export const asked = async <T>(place: Place, call: () => Promise<T>): Promise<T>
  */
 const hadNoEffect = (error: unknown): boolean =>
   !(Object(Object(error).$metadata).attempts > 1) &&
-  (failureKindOf(error) === 'refused' || concernsAllCalls(errorText(error)));
+  (classifyCallFailure(error) === 'refused' || isCredentialFailure(errorText(error)));
 
 /**
  * Sends a mutating call. If there is no response, throws `OutcomeUnknown` with the warning, because the call may have
  * succeeded.
  */
-export const changed = async <T>(place: Place, warning: string, call: () => Promise<T>): Promise<T> => {
+export const mutateOrExplain = async <T>(target: CallTarget, warning: string, call: () => Promise<T>): Promise<T> => {
   try {
-    return await interruptible(warning, () => asked(place, call));
+    return await interruptible(warning, () => callOrExplain(target, call));
   } catch (error) {
     if (!(error instanceof UsageError) || hadNoEffect(error.cause)) throw error;
-    throw new OutcomeUnknown(`${place.region} did not confirm the request. ${warning}`, { cause: error });
+    throw new OutcomeUnknown(`${target.region} did not confirm the request. ${warning}`, { cause: error });
   }
 };

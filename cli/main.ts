@@ -1,13 +1,14 @@
 #!/usr/bin/env node
 import { CommanderError } from '@commander-js/extra-typings';
-import { onSynonym, withCommandFirst, withShortEchoes } from './habits.ts';
+import { suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from './arguments.ts';
 import { commands, program } from './program.ts';
 import { terminal } from './terminal.ts';
-import { linesOf } from './text.ts';
+import { splitLines } from './text.ts';
 import { UsageError } from './usage-error.ts';
 
 const args = withCommandFirst(process.argv.slice(2), commands);
-const complain = (message: string): void => terminal.say(...linesOf(`gdf: ${withShortEchoes(message, args)}`));
+const printError = (message: string): void =>
+  terminal.say(...splitLines(`gdf: ${truncateEchoedArguments(message, args)}`));
 
 // Node and SDK warnings are meant for developers, not for the on-call engineer.
 process.removeAllListeners('warning');
@@ -19,21 +20,21 @@ for (const stream of [process.stdout, process.stderr])
     process.exit(141);
   });
 for (const command of [program, ...program.commands])
-  command.exitOverride().configureOutput({ outputError: (text) => complain(text.replace(/^error: |\n$/g, '')) });
+  command.exitOverride().configureOutput({ outputError: (text) => printError(text.replace(/^error: |\n$/g, '')) });
 
 try {
   const [name = ''] = args;
-  const hint = commands.some((command) => command.name() === name) ? undefined : onSynonym(name);
+  const hint = commands.some((command) => command.name() === name) ? undefined : suggestCommandForSynonym(name);
   if (hint) throw new UsageError(hint);
   await program.parseAsync(args, { from: 'user' });
 } catch (error) {
   // Commander has already printed the message. It uses exit status 1 for invalid arguments, but gdf uses 2.
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
   else if (error instanceof UsageError) {
-    complain(error.message);
+    printError(error.message);
     process.exitCode = error.status;
   } else {
-    terminal.say('gdf: this is a bug in gdf. Please report it:', ...linesOf(String(Object(error).stack ?? error)));
+    terminal.say('gdf: this is a bug in gdf. Please report it:', ...splitLines(String(Object(error).stack ?? error)));
     process.exitCode = 3;
   }
 }

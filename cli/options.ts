@@ -1,6 +1,6 @@
 import { Command, Help, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 
-interface Texts {
+interface HelpTexts {
   readonly summary: string;
   /** A longer description, in full sentences. */
   readonly about?: string;
@@ -13,23 +13,23 @@ interface Texts {
 }
 
 /** The help texts of each command, used to generate docs/cli.md. */
-export const textsOf = new WeakMap<object, Texts>();
+export const helpTexts = new WeakMap<object, HelpTexts>();
 
-const described = (name: string, texts: Texts) => {
-  const { summary, about = `${capital(summary)}.`, examples } = texts;
-  const command = new Command(name).summary(summary).description([about, ...exitOf(texts)].join('\n\n'));
-  textsOf.set(command, texts);
+const createCommand = (name: string, texts: HelpTexts) => {
+  const { summary, about = `${capitaliseFirst(summary)}.`, examples } = texts;
+  const command = new Command(name).summary(summary).description([about, ...exitStatusNote(texts)].join('\n\n'));
+  helpTexts.set(command, texts);
   return command.addHelpText('after', `\nExamples:\n${examples.map((example) => `  ${example}`).join('\n')}`);
 };
 
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitaliseFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const exitOf = ({ failsIf }: Texts): readonly string[] =>
+export const exitStatusNote = ({ failsIf }: HelpTexts): readonly string[] =>
   failsIf ? [`The exit status is 1 if ${failsIf}.`] : [];
 
 /** Creates a command that passes all of its arguments to another program. */
-export const passing = (name: string, texts: Texts) =>
-  described(name, texts)
+export const passthroughCommand = (name: string, texts: HelpTexts) =>
+  createCommand(name, texts)
     .argument('[args...]', 'run this command with --help for details')
     .passThroughOptions()
     .allowUnknownOption()
@@ -39,44 +39,44 @@ export const passing = (name: string, texts: Texts) =>
 if (/^(0|false|no|off)?$/i.test(process.env.GDF_SANDBOX ?? '')) delete process.env.GDF_SANDBOX;
 
 /** Creates a command with the global options. */
-export const command = (name: string, texts: Texts) =>
-  described(name, texts)
-    .configureHelp({ groupItems: ownFirst })
+export const command = (name: string, texts: HelpTexts) =>
+  createCommand(name, texts)
+    .configureHelp({ groupItems: groupOwnOptionsFirst })
     .addOption(
-      group(
+      asGlobal(
         new Option('--config <file>', 'the configuration file (default: failover.config.ts in the current folder)'),
       ),
     )
     .addOption(
-      group(
+      asGlobal(
         new Option(
           '--deployment <name>',
           'a named deployment; loads failover.<name>.config.ts, falling back to the default file',
-        ).argParser(deploymentName),
+        ).argParser(parseDeploymentName),
       ),
     )
-    .addOption(group(new Option('--profile <name>', 'the AWS profile to use')))
+    .addOption(asGlobal(new Option('--profile <name>', 'the AWS profile to use')))
     .addOption(
-      group(
+      asGlobal(
         new Option('--sandbox', 'use the local sandbox and the configuration that it simulates').env('GDF_SANDBOX'),
       ),
     )
-    .addOption(group(new Option('--port <number>', 'the sandbox port (default: 4566)').env('GDF_PORT')))
+    .addOption(asGlobal(new Option('--port <number>', 'the sandbox port (default: 4566)').env('GDF_PORT')))
     .addOption(
-      group(
+      asGlobal(
         new Option('--timeout <seconds>', 'how long to wait for a Region (default: 2.5; at least 15 for init)')
-          .argParser(seconds)
+          .argParser(parseSeconds)
           .env('GDF_TIMEOUT'),
       ),
     )
     .addOption(
-      group(
+      asGlobal(
         new Option('-o, --output <format>', 'the output format')
           .choices(['text', 'json'] as const)
           .default('text' as const),
       ),
     )
-    .addOption(group(new Option('--json', 'same as --output json').implies({ output: 'json' })));
+    .addOption(asGlobal(new Option('--json', 'same as --output json').implies({ output: 'json' })));
 
 /** Every command that makes a change has this option. */
 export const dryRunOption = () => new Option('--dry-run', 'show what would happen without making changes');
@@ -85,33 +85,33 @@ export const dryRunOption = () => new Option('--dry-run', 'show what would happe
 export const yesOption = () => new Option('-y, --yes', 'skip the confirmation prompt');
 
 export const reasonOption = () =>
-  new Option('--reason <text>', 'the reason for the change; shown in pages and reports').argParser(reasonText);
+  new Option('--reason <text>', 'the reason for the change; shown in pages and reports').argParser(parseReason);
 
 /** The help heading for the global options. */
-export const everywhere = 'Global options:';
+export const globalOptionsHeading = 'Global options:';
 
-const group = <T extends Option>(option: T): T => {
-  option.helpGroup(everywhere);
+const asGlobal = <T extends Option>(option: T): T => {
+  option.helpGroup(globalOptionsHeading);
   return option;
 };
 
 /** Lists a command's own options before the global ones. */
-const ownFirst: Help['groupItems'] = (all, visible, groupOf) =>
+const groupOwnOptionsFirst: Help['groupItems'] = (all, visible, groupOf) =>
   new Map(
     [...Help.prototype.groupItems(all, visible, groupOf)].toSorted(
-      ([a], [b]) => Number(a === everywhere) - Number(b === everywhere),
+      ([a], [b]) => Number(a === globalOptionsHeading) - Number(b === globalOptionsHeading),
     ),
   );
 
 /** The name becomes part of a file path. The configuration schema enforces the remaining rules. */
-const deploymentName = (text: string): string => {
+const parseDeploymentName = (text: string): string => {
   if (/^[a-z0-9]{1,12}$/.test(text)) return text;
   throw new InvalidArgumentError('Expected at most 12 lowercase letters and digits.');
 };
 
 export const maxTimeoutSeconds = 600;
 
-const seconds = (text: string): number => {
+const parseSeconds = (text: string): number => {
   const number = Number(text);
   if (/^[\d.]+$/.test(text) && number > 0 && number <= maxTimeoutSeconds) return number;
   throw new InvalidArgumentError(`Expected a number of seconds greater than 0 and at most ${maxTimeoutSeconds}.`);
@@ -130,7 +130,7 @@ export const wholeNumber =
  * Workflows and parameters enforce this length. An invalid reason would consume an approval request or make the switch
  * unreadable.
  */
-const reasonText = (text: string): string => {
+const parseReason = (text: string): string => {
   if (text !== '' && text.length <= 500) return text;
   throw new InvalidArgumentError('Expected 1 to 500 characters.');
 };

@@ -60,12 +60,12 @@ for (const [heading, members] of Object.entries(groups)) {
 program.helpCommand('help [command]', 'show the options and examples for a command');
 
 /** Adds `gdf complete <shell>`, which prints the completion script for that shell. */
-const complete = (): void => {
+const addCompletion = (): void => {
   // Both packages use the same class but declare different types for it.
   const completion = tab(program as unknown as Parameters<typeof tab>[0]);
   for (const command of commands) {
-    const known = completion.commands.get(command.name());
-    if (known) known.description = command.summary();
+    const entry = completion.commands.get(command.name());
+    if (entry) entry.description = command.summary();
   }
   const offerNames = (offer: (name: string, description: string) => void): void => {
     for (const { names, under = '' } of readEntries()) offer(names[0], under);
@@ -73,7 +73,7 @@ const complete = (): void => {
   completion.commands.get(explain.name())?.argument('name', offerNames, true);
   program.commands.find((each) => each.name() === 'complete')?.summary('print the completion script for a shell');
 };
-complete();
+addCompletion();
 
 // Commander would list --version and --help above the commands. They can be hidden here because the completion has
 // already registered them.

@@ -1,7 +1,15 @@
 import path from 'node:path';
 import { Help, type Option } from '@commander-js/extra-typings';
 import { status } from './commands/status.ts';
-import { capital, dryRunOption, everywhere, exitOf, reasonOption, textsOf, yesOption } from './options.ts';
+import {
+  capitaliseFirst,
+  dryRunOption,
+  exitStatusNote,
+  globalOptionsHeading,
+  helpTexts,
+  reasonOption,
+  yesOption,
+} from './options.ts';
 import { type commands, groups } from './program.ts';
 
 export const referenceFile = path.join(import.meta.dirname, '../docs/cli.md');
@@ -38,7 +46,7 @@ const conventions = `**[The configuration](configuration.md)** is \`failover.con
 [If gdf does not work](runbook.md#break-glass), use the AWS CLI.
 `;
 
-const reachingAws = `## Reaching AWS
+const awsAccessSection = `## Reaching AWS
 
 gdf uses the same settings as the AWS CLI.
 
@@ -57,7 +65,7 @@ If an explicit deny, a service control policy or a permissions boundary blocks a
 /** Options that have the same meaning in every command that supports them. */
 const common = [reasonOption(), dryRunOption(), yesOption()];
 const isCommon = ({ long }: Option): boolean => common.some((option) => option.long === long);
-const isEverywhere = ({ helpGroupHeading }: Option): boolean => helpGroupHeading === everywhere;
+const isGlobal = ({ helpGroupHeading }: Option): boolean => helpGroupHeading === globalOptionsHeading;
 
 /** Generates the text of docs/cli.md from the commands' help. */
 export const reference = (): string =>
@@ -67,11 +75,11 @@ export const reference = (): string =>
     conventions,
     '## Shared options\n',
     'Options can appear before or after the command. `gdf --version` prints the version. All commands except `drill` and `sandbox` accept these options:\n',
-    tableOf(status.options.filter(isEverywhere)),
+    formatOptionTable(status.options.filter(isGlobal)),
     'A command accepts these options if its usage line lists them:\n',
-    tableOf(common),
-    ...Object.entries(groups).flatMap(([heading, members]) => [`## ${heading}\n`, ...members.map(sectionOf)]),
-    reachingAws,
+    formatOptionTable(common),
+    ...Object.entries(groups).flatMap(([heading, members]) => [`## ${heading}\n`, ...members.map(formatSection)]),
+    awsAccessSection,
   ].join('\n');
 
 const overview = (): string => {
@@ -82,24 +90,24 @@ const overview = (): string => {
   return ['| group | commands |', '|---|---|', ...rows, ''].join('\n');
 };
 
-const sectionOf = (command: (typeof commands)[number]): string => {
-  const texts = textsOf.get(command);
+const formatSection = (command: (typeof commands)[number]): string => {
+  const texts = helpTexts.get(command);
   const shared = command.options.filter(isCommon).map(({ long }) => `[${long}]`);
-  const own = command.options.filter((option) => !isCommon(option) && !isEverywhere(option));
+  const commandOptions = command.options.filter((option) => !isCommon(option) && !isGlobal(option));
   const about = texts?.task
-    ? [`[${capital(texts.summary)}](${texts.task}).`, ...exitOf(texts)].join(' ')
+    ? [`[${capitaliseFirst(texts.summary)}](${texts.task}).`, ...exitStatusNote(texts)].join(' ')
     : command.description();
   return [
     `### gdf ${command.name()}\n`,
     `    ${['gdf', command.name(), command.usage(), ...shared].join(' ')}\n`,
     `${about}\n`,
-    ...(own.length > 0 ? [tableOf(own)] : []),
+    ...(commandOptions.length > 0 ? [formatOptionTable(commandOptions)] : []),
     // A passthrough command's options belong to another program.
     ...(command.options.length === 0 ? [`${texts?.examples.map((example) => `    ${example}`).join('\n')}\n`] : []),
   ].join('\n');
 };
 
-const tableOf = (options: readonly Option[]): string => {
+const formatOptionTable = (options: readonly Option[]): string => {
   const rows = options.map((option) => `| \`${option.flags}\` | ${new Help().optionDescription(option)} |`);
   return ['| option | |', '|---|---|', ...rows, ''].join('\n');
 };

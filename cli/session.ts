@@ -1,14 +1,14 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Config } from '../functions/contract/config.ts';
 import { configurationHash } from '../functions/contract/deployed-settings.ts';
-import { deploymentText } from '../functions/contract/deployment.ts';
+import { describeDeployment } from '../functions/contract/deployment.ts';
 import type { Region } from '../functions/contract/region.ts';
 import type { Runtime } from '../functions/middleware/runtime.ts';
-import { readAccount, refuseOtherAccount } from './aws/account.ts';
-import { type Access, type Aws, reachAws } from './aws/reach-aws.ts';
-import { playedAt, sandboxAddress } from './aws/sandbox.ts';
-import { type ConfigChoice, chosenConfig, demoConfig, deploymentNotice } from './config.ts';
-import type { Place } from './failure.ts';
+import { assertExpectedAccount, readAccount } from './aws/account.ts';
+import { type Access, type Aws, connectToAws } from './aws/connect-to-aws.ts';
+import { fetchSimulatedSetup, sandboxAddress } from './aws/sandbox.ts';
+import { type ConfigChoice, demoConfig, deploymentNotice, readSelectedConfig } from './config.ts';
+import type { CallTarget } from './failure.ts';
 import { sandboxProgram } from './programs.ts';
 import { terminal } from './terminal.ts';
 import { shellWord } from './text.ts';
@@ -34,8 +34,8 @@ export interface ChangeOptions extends Connection {
  */
 export interface Session extends Aws {
   readonly config: Config;
-  readonly world: (region: Region, more?: Partial<Runtime['settings']>) => Runtime;
-  readonly place: (region: Region) => Place;
+  readonly world: (region: Region, overrides?: Partial<Runtime['settings']>) => Runtime;
+  readonly place: (region: Region) => CallTarget;
   /** The options that suggested commands must repeat to target the same environment, such as ` --sandbox`. */
   readonly flags: string;
   /** The equivalent options for AWS CLI commands. They are inserted after `aws`. */
@@ -50,8 +50,8 @@ export interface Session extends Aws {
 export const openSession = async (connection: Connection): Promise<Session> => {
   if (connection.session) return { ...connection.session, output: connection.output };
   const { profile, sandbox } = connection;
-  const config = await (sandbox ? configOfSandbox(connection) : chosenConfig(connection));
-  const place = (region: Region): Place => ({
+  const config = await (sandbox ? readSandboxConfig(connection) : readSelectedConfig(connection));
+  const place = (region: Region): CallTarget => ({
     region,
     account: config.account,
     profile,
@@ -59,8 +59,8 @@ export const openSession = async (connection: Connection): Promise<Session> => {
   });
   // Try the witness Region first, because it is not the Region whose outage prompted the user to run gdf.
   const regions = [config.witness ?? [], config.regions.toReversed()].flat();
-  const aws = await reachAws(connection, regions);
-  if (!sandbox) refuseOtherAccount(await readAccount(aws, regions), { account: config.account, profile });
+  const aws = await connectToAws(connection, regions);
+  if (!sandbox) assertExpectedAccount(await readAccount(aws, regions), { account: config.account, profile });
   const notice = deploymentNotice(config, connection);
   terminal.say(...notice);
   return {
@@ -69,12 +69,12 @@ export const openSession = async (connection: Connection): Promise<Session> => {
     config,
     place,
     // Hints from a sandbox rehearsal must specify the deployment, because users later repeat them without `--sandbox`.
-    flags: flagsOf({ ...connection, deployment: config.name }),
+    flags: formatSessionFlags({ ...connection, deployment: config.name }),
     // `connectToAws` has already set the sandbox endpoint.
-    awsFlags: sandbox ? ` --endpoint-url ${process.env.AWS_ENDPOINT_URL}` : flagsOf({ profile }),
+    awsFlags: sandbox ? ` --endpoint-url ${process.env.AWS_ENDPOINT_URL}` : formatSessionFlags({ profile }),
     output: connection.output,
-    world: (region, more) => ({
-      settings: { region, config, ...more },
+    world: (region, overrides) => ({
+      settings: { region, config, ...overrides },
       clock: { now: () => new Date(), sleep: async (ms) => setTimeout(ms) },
       meter: { count: () => {}, record: () => {} },
       ...aws.link,
@@ -86,18 +86,25 @@ export const openSession = async (connection: Connection): Promise<Session> => {
  * Returns the configuration that the sandbox simulates, unless `--config` specifies a file that the sandbox was not
  * started with.
  */
-const configOfSandbox = async ({ config: file, deployment, port }: Connection): Promise<Config> => {
-  const named = file === undefined ? undefined : await chosenConfig({ config: file, deployment });
-  const played = await playedAt(sandboxAddress(port));
-  if (named && configurationHash(named) !== played?.written) return named;
-  const config = played?.config ?? (await demoConfig());
+const readSandboxConfig = async ({ config: file, deployment, port }: Connection): Promise<Config> => {
+  const specified = file === undefined ? undefined : await readSelectedConfig({ config: file, deployment });
+  const simulated = await fetchSimulatedSetup(sandboxAddress(port));
+  if (specified && configurationHash(specified) !== simulated?.written) return specified;
+  const config = simulated?.config ?? (await demoConfig());
   if (deployment === undefined || deployment === config.name) return config;
   throw new UsageError(
-    `the sandbox is simulating ${deploymentText(config.name)}: start one with ${sandboxProgram} up --deployment ${deployment}, or specify its --port`,
+    `the sandbox is simulating ${describeDeployment(config.name)}: start one with ${sandboxProgram} up --deployment ${deployment}, or specify its --port`,
   );
 };
 
-export const flagsOf = ({ config, deployment, profile, sandbox, port, timeout }: Omit<Connection, 'output'>): string =>
+export const formatSessionFlags = ({
+  config,
+  deployment,
+  profile,
+  sandbox,
+  port,
+  timeout,
+}: Omit<Connection, 'output'>): string =>
   [
     config && ` --config ${shellWord(config)}`,
     deployment && ` --deployment ${deployment}`,

@@ -1,12 +1,12 @@
 import { createInterface } from 'node:readline/promises';
-import { fitted } from './fit.ts';
-import { jsonText, type Line, rendered } from './text.ts';
+import { jsonText, type Line, renderLine } from './text.ts';
 import { UsageError } from './usage-error.ts';
+import { wrapLine } from './wrap-line.ts';
 
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'hasColors' | 'columns' | 'write'>;
 
 /** The last line written to the terminal, and a function that erases it. */
-let lowest: { readonly line: Line; readonly erase: () => void } | undefined;
+let lastLine: { readonly line: Line; readonly erase: () => void } | undefined;
 
 /**
  * Writes lines, wrapped to the terminal width. Lines are not wrapped for a pipe or a file, so that `grep` can match
@@ -19,11 +19,11 @@ export const writeTo =
     // A terminal of unknown size reports 0 columns.
     const width = stream.columns || 80;
     for (const line of lines) {
-      const parts = stream.isTTY ? fitted(line, width) : [line];
-      for (const part of parts) stream.write(`${rendered(part, isColoured)}\n`);
-      const rows = parts.reduce((sum: number, part) => sum + Math.ceil(rendered(part, false).length / width), 0);
+      const parts = stream.isTTY ? wrapLine(line, width) : [line];
+      for (const part of parts) stream.write(`${renderLine(part, isColoured)}\n`);
+      const rows = parts.reduce((sum: number, part) => sum + Math.ceil(renderLine(part, false).length / width), 0);
       const canErase = stream.isTTY && process.env.TERM !== 'dumb';
-      lowest = canErase ? { line, erase: () => stream.write(`\x1b[${rows}F\x1b[J`) } : undefined;
+      lastLine = canErase ? { line, erase: () => stream.write(`\x1b[${rows}F\x1b[J`) } : undefined;
     }
   };
 
@@ -31,17 +31,17 @@ export const writeTo =
  * Prompts for one line of input. Throws `UsageError` if standard input is not a terminal, or if `cancel` aborts the
  * prompt.
  */
-const ask = async (question: string, moot?: AbortSignal): Promise<string> => {
+const ask = async (question: string, cancel?: AbortSignal): Promise<string> => {
   if (!process.stdin.isTTY)
     throw new UsageError(`cannot prompt for "${question.trim()}": standard input is not a terminal`);
-  lowest = undefined;
+  lastLine = undefined;
   const reader = createInterface({ input: process.stdin, output: process.stderr });
-  const left = new AbortController();
+  const closed = new AbortController();
   // Otherwise, the prompt would stay open forever after Ctrl-C or Ctrl-D.
-  reader.once('close', () => left.abort());
-  const signal = AbortSignal.any([left.signal, ...(moot ? [moot] : [])]);
+  reader.once('close', () => closed.abort());
+  const signal = AbortSignal.any([closed.signal, ...(cancel ? [cancel] : [])]);
   try {
-    return (await reader.question(rendered(question, false), { signal })).trim();
+    return (await reader.question(renderLine(question, false), { signal })).trim();
   } catch (cause) {
     throw new UsageError('no input was received. Nothing changed.', { cause });
   } finally {
@@ -59,9 +59,9 @@ export const terminal = {
   say: writeTo(process.stderr),
   /** Erases a line from the terminal, unless something was written after it. Returns whether the line was erased. */
   unsay: (line: Line): boolean => {
-    if (lowest?.line !== line) return false;
-    lowest.erase();
-    lowest = undefined;
+    if (lastLine?.line !== line) return false;
+    lastLine.erase();
+    lastLine = undefined;
     return true;
   },
   ask,
@@ -75,14 +75,14 @@ export const terminal = {
 
 /** Performs or follows a change. On Ctrl-C, prints the warning, because the change may still take effect. */
 export const interruptible = async <T>(warning: string, change: () => Promise<T>): Promise<T> => {
-  const leave = (): void => {
+  const onInterrupt = (): void => {
     terminal.say('', warning);
     process.exit(130);
   };
-  process.once('SIGINT', leave);
+  process.once('SIGINT', onInterrupt);
   try {
     return await change();
   } finally {
-    process.off('SIGINT', leave);
+    process.off('SIGINT', onInterrupt);
   }
 };

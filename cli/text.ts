@@ -1,7 +1,7 @@
 import { styleText } from 'node:util';
-import type { Verdict } from '../functions/contract/availability.ts';
+import type { AvailabilityVerdict } from '../functions/contract/availability.ts';
 import type { Page } from '../functions/contract/page.ts';
-import { unsafe } from '../functions/contract/plain-line.ts';
+import { unsafeCharacters } from '../functions/contract/plain-line.ts';
 
 const styles = { good: 'green', bad: 'red', warn: 'yellow', dim: 'dim', strong: 'bold' } as const;
 export type Style = keyof typeof styles;
@@ -14,7 +14,7 @@ interface Styled {
   readonly text: string;
   readonly style: Style | undefined;
   /** The page that begins with this piece, or the availability result that the piece describes. */
-  readonly of?: Page | Verdict | undefined;
+  readonly of?: Page | AvailabilityVerdict | undefined;
 }
 
 /**
@@ -42,18 +42,19 @@ export const alarming = (text: string): Styled => ({ text, style: 'bad' });
 /** A line that wraps only if it is too wide, and not just to put a command on its own line. */
 export const compact = (piece: Piece): Line => [
   piece,
-  { ...hang, within: (room) => (lengthOf(piece) > room ? [piece] : undefined) },
+  { ...hang, within: (room) => (displayLength(piece) > room ? [piece] : undefined) },
 ];
 
 export const indented = (line: Line): Line => ['  ', ...[line].flat()];
 
 /** Escapes control characters and characters that reorder or hide text, for example as `\x1b` or `\u202e`. */
-export const visible = (text: string): string =>
-  text.replace(unsafe, (run) =>
-    Array.from({ length: run.length }, (_, index) => escaped(run.charCodeAt(index))).join(''),
+export const escapeControlCharacters = (text: string): string =>
+  text.replace(unsafeCharacters, (run) =>
+    Array.from({ length: run.length }, (_, index) => escapeCode(run.charCodeAt(index))).join(''),
   );
 
-const escaped = (code: number): string => (code < 0x100 ? `\\x${code.toString(16).padStart(2, '0')}` : unicode(code));
+const escapeCode = (code: number): string =>
+  code < 0x100 ? `\\x${code.toString(16).padStart(2, '0')}` : unicode(code);
 
 const unicode = (code: number): string => `\\u${code.toString(16).padStart(4, '0')}`;
 
@@ -62,48 +63,49 @@ export const jsonText = (value: unknown): string =>
   JSON.stringify(value, undefined, 2)
     .split('\n')
     .map((line) =>
-      line.replace(unsafe, (run) => Array.from(run, (_, index) => unicode(run.charCodeAt(index))).join('')),
+      line.replace(unsafeCharacters, (run) => Array.from(run, (_, index) => unicode(run.charCodeAt(index))).join('')),
     )
     .join('\n');
 
 /** Renders a line for the terminal. */
-export const rendered = (line: Line, isColoured: boolean): string =>
+export const renderLine = (line: Line, isColoured: boolean): string =>
   [line]
     .flat()
     .map((piece) => {
-      if (typeof piece === 'string') return visible(piece);
-      const text = visible(piece.text);
+      if (typeof piece === 'string') return escapeControlCharacters(piece);
+      const text = escapeControlCharacters(piece.text);
       return isColoured && piece.style ? styleText(styles[piece.style], text, { validateStream: false }) : text;
     })
     .join('');
 
-const lengthOf = (piece: Piece): number => visible(typeof piece === 'string' ? piece : piece.text).length;
+const displayLength = (piece: Piece): number =>
+  escapeControlCharacters(typeof piece === 'string' ? piece : piece.text).length;
 
 type Row = readonly Piece[];
 
 /** Computes the width of each column, including the gap after it. The last cell in a row is ignored. */
-const widthsOf = (rows: readonly Row[]): readonly number[] =>
+const columnWidths = (rows: readonly Row[]): readonly number[] =>
   Array.from({ length: Math.max(0, ...rows.map((row) => row.length - 1)) }, (_, column) =>
-    Math.max(...rows.map((row) => (column < row.length - 1 ? lengthOf(row[column] ?? '') + 2 : 0))),
+    Math.max(...rows.map((row) => (column < row.length - 1 ? displayLength(row[column] ?? '') + 2 : 0))),
   );
 
-const aligned = (row: Row, widths: readonly number[], mark: Hang): Line =>
+const alignRow = (row: Row, widths: readonly number[], mark: Hang): Line =>
   row.flatMap((cell, column) =>
-    column === row.length - 1 ? [mark, cell] : [cell, ' '.repeat((widths[column] ?? 0) - lengthOf(cell))],
+    column === row.length - 1 ? [mark, cell] : [cell, ' '.repeat((widths[column] ?? 0) - displayLength(cell))],
   );
 
 /** Aligns rows in columns. The last cell in a row can have any length, because it wraps within its column. */
 export const columns = (rows: readonly Row[]): readonly Line[] => {
-  const widths = widthsOf(rows);
-  return rows.map((row) => aligned(row, widths, hang));
+  const widths = columnWidths(rows);
+  return rows.map((row) => alignRow(row, widths, hang));
 };
 
 export { shellWord } from '../functions/shared/shell-word.ts';
 
-export const linesOf = (text: string): readonly string[] => text.split('\n');
+export const splitLines = (text: string): readonly string[] => text.split('\n');
 
 /** A narrower column is hard to read when it wraps. */
-export const narrowestColumn = 24;
+export const minColumnWidth = 24;
 
 /**
  * Formats rows in aligned columns under their titles. Columns that do not fit in the terminal are printed below their
@@ -112,21 +114,21 @@ export const narrowestColumn = 24;
 export const table = (titles: readonly string[], rows: readonly Row[]): readonly Line[] => {
   const heads: Row = titles.map((text) => ({ text, style: 'dim' }));
   const all = [heads, ...rows];
-  const widths = widthsOf(all);
+  const widths = columnWidths(all);
   const ends = titles.map((_, column) => {
-    const longest = Math.max(...all.map((row) => lengthOf(row[column] ?? '')));
-    const least = column === titles.length - 1 ? Math.min(longest, narrowestColumn) : longest;
-    return widths.slice(0, column).reduce((sum, width) => sum + width, least);
+    const longest = Math.max(...all.map((row) => displayLength(row[column] ?? '')));
+    const minWidth = column === titles.length - 1 ? Math.min(longest, minColumnWidth) : longest;
+    return widths.slice(0, column).reduce((sum, width) => sum + width, minWidth);
   });
   const within = (row: Row) => (room: number) => {
     const count = Math.max(1, ends.findLastIndex((end) => end <= room) + 1);
     if (count === titles.length) return undefined;
-    const below = heads.flatMap((head, at) =>
-      at >= count && lengthOf(row[at] ?? '') > 0 ? [[head, row[at] ?? '']] : [],
+    const below = heads.flatMap((head, index) =>
+      index >= count && displayLength(row[index] ?? '') > 0 ? [[head, row[index] ?? '']] : [],
     );
-    return [aligned(row.slice(0, count), widths, hang), ...(row === heads ? [] : columns(below).map(indented))];
+    return [alignRow(row.slice(0, count), widths, hang), ...(row === heads ? [] : columns(below).map(indented))];
   };
-  return all.map((row) => aligned(row, widths, { ...hang, within: within(row), row: { titles, cells: row } }));
+  return all.map((row) => alignRow(row, widths, { ...hang, within: within(row), row: { titles, cells: row } }));
 };
 
 /** The table cell for each write availability state. */
@@ -140,9 +142,9 @@ export const shortList = (names: readonly string[]): string =>
   names.length > 8 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
 
 /** Formats locations, such as `sessions, carts in us-east-1; orders in us-west-2`. Pure. */
-export const placesOf = (places: readonly { readonly datastore: string; readonly region: string }[]): string =>
+export const formatLocations = (places: readonly { readonly datastore: string; readonly region: string }[]): string =>
   [...Map.groupBy(places, ({ region }) => region)]
-    .map(([region, these]) => `${shortList(these.map(({ datastore }) => datastore))} in ${region}`)
+    .map(([region, group]) => `${shortList(group.map(({ datastore }) => datastore))} in ${region}`)
     .join('; ');
 
 /** Formats a time as `21:30:28 UTC`, adding the date if it is not today. Pure. */

@@ -25,7 +25,7 @@ const jittered = (ms: number): number => ms * (0.75 + 0.5 * Math.random());
  */
 export const endpoint = (options: EndpointOptions): Endpoint => {
   const read = readPublished(options);
-  let known: PublishedEndpoint | undefined;
+  let cached: PublishedEndpoint | undefined;
   let polling: Promise<void> | undefined;
   let nextPollAt = 0;
   let nextCheck = 0;
@@ -38,8 +38,8 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
     const found = await read();
     // A Region that has just recovered may publish an older endpoint than the cached one. A manually corrupted endpoint
     // is repaired under the same epoch, and the repair is accepted only after the cached endpoint has failed.
-    const isRepair = hasFailed && known !== undefined && !isNewer(known, found);
-    if (known === undefined || isNewer(found, known) || isRepair) known = found;
+    const isRepair = hasFailed && cached !== undefined && !isNewer(cached, found);
+    if (cached === undefined || isNewer(found, cached) || isRepair) cached = found;
     hasFailed = false;
   };
   /** Concurrent callers share the read that is in progress. */
@@ -52,18 +52,18 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
 
   return {
     current: async () => {
-      if (known === undefined) await pollSoon();
+      if (cached === undefined) await pollSoon();
       // After a separation, the old primary may still accept writes, so only a periodic check detects the change.
       else if (performance.now() > nextCheck) {
         const polled = pollSoon().catch(() => {});
         // Lambda freezes any work that is not awaited.
         if (process.env.AWS_LAMBDA_FUNCTION_NAME) await polled;
       }
-      if (known === undefined) throw new Error(`${options.datastore}: no endpoint is available`);
-      return known;
+      if (cached === undefined) throw new Error(`${options.datastore}: no endpoint is available`);
+      return cached;
     },
     failed: async (error) => {
-      if (isOfPrimary(error)) return;
+      if (isCommandError(error)) return;
       hasFailed = true;
       // The caller is already handling an error. If no Region responds, keep the cached endpoint.
       await pollSoon().catch(() => {});
@@ -75,5 +75,5 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
  * Whether an error is a healthy primary's response to an invalid command. Scripts and transactions wrap `READONLY` in
  * other errors, so any error that contains it is excluded.
  */
-const isOfPrimary = (error: unknown): boolean =>
+const isCommandError = (error: unknown): boolean =>
   /^(WRONGTYPE|NOSCRIPT|ERR)\b(?!.*READONLY)/s.test(String(Object(error).message));

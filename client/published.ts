@@ -43,8 +43,8 @@ export const isNewer = ({ epoch: a }: PublishedEndpoint, { epoch: b }: Published
   a.counter > b.counter || (a.counter === b.counter && a.region > b.region);
 
 /** Timeouts in milliseconds. A failed Region does not refuse connections, so a read without a timeout would hang. */
-const limits = { connectionTimeout: 1000, requestTimeout: 1000, socketTimeout: 1000 };
-const requestHandler = { ...limits, throwOnRequestTimeout: true };
+const timeouts = { connectionTimeout: 1000, requestTimeout: 1000, socketTimeout: 1000 };
+const requestHandler = { ...timeouts, throwOnRequestTimeout: true };
 
 /**
  * Reads all Regions concurrently and returns the latest endpoint. If there is none, rejects with the reason for each
@@ -58,25 +58,25 @@ export const readPublished = ({ datastore, regions, hosts, credentials }: Endpoi
   const readOne = async (store: SSMClient): Promise<PublishedEndpoint> => {
     const { Parameters: [parameter] = [] } = await store.send(new GetParametersCommand({ Names: [name] }));
     if (parameter?.Value === undefined) throw new Error('no endpoint is published');
-    const published = parsed(parameter.Value);
-    const named = [published.primary, published.reader, published.configuration];
-    const stranger = hosts && named.find((host) => host !== undefined && !isAmong(host, hosts));
-    if (stranger !== undefined)
-      throw new Error(`the published host ${JSON.stringify(stranger)} is not listed in \`hosts\``);
+    const published = parseEndpoint(parameter.Value);
+    const publishedHosts = [published.primary, published.reader, published.configuration];
+    const disallowedHost = hosts && publishedHosts.find((host) => host !== undefined && !isAllowedHost(host, hosts));
+    if (disallowedHost !== undefined)
+      throw new Error(`the published host ${JSON.stringify(disallowedHost)} is not listed in \`hosts\``);
     return published;
   };
 
   return async (): Promise<PublishedEndpoint> => {
-    const answers = await Promise.allSettled(stores.map(readOne));
-    const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
-    const [newest] = found.toSorted((a, b) => (isNewer(a, b) ? -1 : 1));
-    if (newest !== undefined) return newest;
-    const reasons = answers.map((answer, index) => `${regions[index]}: ${reasonOf(answer)}`);
+    const results = await Promise.allSettled(stores.map(readOne));
+    const found = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+    const [latest] = found.toSorted((a, b) => (isNewer(a, b) ? -1 : 1));
+    if (latest !== undefined) return latest;
+    const reasons = results.map((result, index) => `${regions[index]}: ${describeResult(result)}`);
     throw new Error(`${name}: no Region returned an endpoint (${reasons.join('; ')})`);
   };
 };
 
-const parsed = (text: string): PublishedEndpoint => {
+const parseEndpoint = (text: string): PublishedEndpoint => {
   const published = JSON.parse(text);
   if (
     Number.isInteger(published?.epoch?.counter) &&
@@ -93,10 +93,10 @@ const isPort = (port: unknown): boolean => /^[1-9]\d*$/.test(String(port));
 /**
  * Allows only plain host names, because in a URL `other.example/.cache.amazonaws.com` would point to a different host.
  */
-const isAmong = (host: unknown, hosts: readonly string[]): boolean =>
+const isAllowedHost = (host: unknown, hosts: readonly string[]): boolean =>
   typeof host === 'string' &&
   /^[a-z0-9.-]+$/i.test(host) &&
   hosts.some((each) => (each.startsWith('.') ? host.endsWith(each) : host === each));
 
-const reasonOf = (answer: PromiseSettledResult<unknown>): string =>
-  answer.status === 'rejected' ? String(Object(answer.reason).message ?? answer.reason) : 'responded';
+const describeResult = (result: PromiseSettledResult<unknown>): string =>
+  result.status === 'rejected' ? String(Object(result.reason).message ?? result.reason) : 'responded';

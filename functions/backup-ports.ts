@@ -1,7 +1,7 @@
 import type { Kind } from './contract/backups.ts';
 import type { ClusterSettings, Engine, Tags } from './contract/manifest.ts';
 import type { Region } from './contract/region.ts';
-import type { ClusterOrder, RestoreReport } from './contract/restore.ts';
+import type { CreateClusterRequest, RestoreReport } from './contract/restore.ts';
 import type { CallResult, Ports } from './ports.ts';
 
 /** A snapshot, as ElastiCache describes it. */
@@ -79,7 +79,7 @@ export interface Clusters {
   /** Reads all tags of a cluster in this Region. Rejects unless the cluster is `available`. */
   readonly tags: (replicationGroupId: string) => Promise<Tags>;
   /** Starts creating a cluster. Rejects with `ClusterRefused` if ElastiCache rejects the request. */
-  readonly create: (order: ClusterOrder, authToken: string | undefined) => Promise<void>;
+  readonly create: (request: CreateClusterRequest, authToken: string | undefined) => Promise<void>;
   /** Starts deleting a cluster, without a final snapshot. IAM only allows this for test clusters. */
   readonly remove: (replicationGroupId: string) => Promise<void>;
 }

@@ -12,7 +12,7 @@ const name = process.env.POWERTOOLS_SERVICE_NAME ?? '';
 const file = new URL(`handlers/${name.replace(/(?<=[a-z0-9])[A-Z]/g, '-$&').toLowerCase()}.mjs`, import.meta.url);
 
 /** Fails the invocation rather than the import, for the same reason as `deployed`. */
-const unknown: LambdaHandler = async () => {
+const unknownHandler: LambdaHandler = async () => {
   throw new SettingMissing(
     `environment variable POWERTOOLS_SERVICE_NAME: expected the name of a handler, such as PromoteRegion, got ${JSON.stringify(name)}`,
   );
@@ -23,4 +23,4 @@ const unknown: LambdaHandler = async () => {
  * phase.
  */
 export const handler: LambdaHandler =
-  /^\w+$/.test(name) && existsSync(file) ? (await import(file.href)).handler : unknown;
+  /^\w+$/.test(name) && existsSync(file) ? (await import(file.href)).handler : unknownHandler;

@@ -2,14 +2,14 @@ import type { TaskAnswer } from './contract/answer.ts';
 import type { ApprovalRequest } from './contract/approval.ts';
 import type { Nudge } from './contract/between-regions.ts';
 import type { Epoch } from './contract/epoch.ts';
-import type { FenceAnswer, FenceRequest } from './contract/fence.ts';
+import type { FenceRequest, FenceResponse } from './contract/fence.ts';
 import type {
   Claim,
+  FailoverBlocker,
   GameDayPause,
   Incident,
   Intent,
   IntentProgress,
-  Obstacle,
   Outage,
   ProbeMemory,
   ReconcileMemory,
@@ -17,8 +17,8 @@ import type {
 import type { Channel } from './contract/names.ts';
 import type { Page } from './contract/page.ts';
 import type { DatastoreName, Region } from './contract/region.ts';
-import type { Credentials, TouchAnswer, TouchRequest } from './contract/touch.ts';
-import type { WitnessAnswer, WitnessRequest } from './contract/witness.ts';
+import type { Credentials, TouchRequest, TouchResponse } from './contract/touch.ts';
+import type { WitnessRequest, WitnessResponse } from './contract/witness.ts';
 import type {
   AlarmView,
   CallResult,
@@ -110,7 +110,7 @@ export interface Executions {
 }
 
 /** The runs that are waiting for approval. */
-export interface Questions {
+export interface ApprovalRequests {
   /**
    * Reads a run's state at the time of its approval request, and the task token for the answer. Undefined if the run is
    * not waiting for approval.
@@ -175,10 +175,10 @@ export interface Flags {
 /** Calls to the other Lambda functions. */
 export interface Functions {
   /** Invokes `TouchCache` in this Region or, if given, in the Region `there`. */
-  readonly touch: (datastore: DatastoreName, request: TouchRequest, there?: Region) => Promise<TouchAnswer>;
-  readonly witness: (request: WitnessRequest) => Promise<WitnessAnswer>;
+  readonly touch: (datastore: DatastoreName, request: TouchRequest, there?: Region) => Promise<TouchResponse>;
+  readonly witness: (request: WitnessRequest) => Promise<WitnessResponse>;
   /** Invokes `FenceCache` in a Region, to pause writes to the cache there or to look for a fence's marker. */
-  readonly fence: (region: Region, request: FenceRequest) => Promise<FenceAnswer>;
+  readonly fence: (region: Region, request: FenceRequest) => Promise<FenceResponse>;
   /** Warms up this Region's `FenceCache`. Does not wait for the result. */
   readonly warmFence: (datastore: DatastoreName) => Promise<void>;
   /** Starts `Reconcile` in a Region immediately instead of at its next scheduled time. Does not wait for the result. */
@@ -187,23 +187,23 @@ export interface Functions {
    * Identifies the configuration and code that another Region's `Reconcile` was deployed with. Undefined if its version
    * does not report this.
    */
-  readonly deploymentIn: (region: Region) => Promise<string | undefined>;
+  readonly getDeploymentId: (region: Region) => Promise<string | undefined>;
   /**
    * Whether another Region was deployed with `announcePrimary` for this datastore. Always false for earlier versions.
    */
-  readonly isAnnouncingIn: (region: Region, datastore: DatastoreName) => Promise<boolean>;
+  readonly announcesPrimaryIn: (region: Region, datastore: DatastoreName) => Promise<boolean>;
   /** Whether another Region derives the epoch of a cutover from the clock. */
-  readonly isDatingIn: (region: Region) => Promise<boolean>;
+  readonly usesClockEpochsIn: (region: Region) => Promise<boolean>;
   /**
    * Returns the failover blockers that another Region's `Reconcile` last found. Empty if its version does not report
    * them.
    */
-  readonly obstaclesIn: (region: Region, datastore: DatastoreName) => Promise<readonly Obstacle[]>;
+  readonly listFailoverBlockers: (region: Region, datastore: DatastoreName) => Promise<readonly FailoverBlocker[]>;
   /**
    * Returns the reason why another Region cannot take over, according to its `Reconcile`. Undefined if it can, or if
    * its version does not report this.
    */
-  readonly inabilityIn: (region: Region, datastore: DatastoreName) => Promise<string | undefined>;
+  readonly getIneligibilityReason: (region: Region, datastore: DatastoreName) => Promise<string | undefined>;
   /**
    * Returns the latest game day pause that another Region has recorded. Undefined if its version does not report this.
    */
@@ -283,7 +283,7 @@ export interface Journal {
   /** Sets whether the owner's claim is yielding. A yielding claim gives way to a run that would promote. */
   readonly setYielding: (datastore: DatastoreName, owner: string, yielding: boolean) => Promise<boolean>;
   /** Records on the owner's claim that its approval request is obsolete, because the outage has ended. */
-  readonly noteMoot: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
+  readonly recordObsoleteRequest: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
   readonly release: (datastore: DatastoreName, owner: string) => Promise<boolean>;
   /**
    * Accepts the intent's epoch and stores the intent in one conditional write. `intent.owner` must hold the claim, and
@@ -296,19 +296,19 @@ export interface Journal {
   /** Makes the request from `owner` expire at the given time, unless it has already expired. */
   readonly withdraw: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
   /** Records that the request from `owner` was declined. Does nothing if the request has already been used. */
-  readonly noteDecline: (datastore: DatastoreName, owner: string, declinedAt: string) => Promise<boolean>;
+  readonly recordDecline: (datastore: DatastoreName, owner: string, declinedAt: string) => Promise<boolean>;
   /**
    * Records that the separation call is about to be sent and consumes the approved request, in one conditional write.
    * The intent must have exactly this epoch and no earlier separation call. The request's owner must hold the claim and
    * own the intent.
    */
-  readonly noteSeparation: (
+  readonly recordSeparation: (
     datastore: DatastoreName,
     epoch: Epoch,
     call: { readonly calledAt: string; readonly approval: ApprovalRequest },
   ) => Promise<boolean>;
   /** Records progress on the intent, if it still has exactly this epoch. */
-  readonly noteProgress: (datastore: DatastoreName, epoch: Epoch, progress: IntentProgress) => Promise<boolean>;
+  readonly recordProgress: (datastore: DatastoreName, epoch: Epoch, progress: IntentProgress) => Promise<boolean>;
   /** Stores an epoch that was copied from another Region. The stored epoch is never lowered. */
   readonly rememberEpoch: (datastore: DatastoreName, epoch: Epoch) => Promise<void>;
   /**
@@ -320,7 +320,7 @@ export interface Journal {
     change: { readonly from: Outage | undefined; readonly to: Outage | undefined },
   ) => Promise<boolean>;
   /** Replaces the record of a game day pause, unless the stored pause is more recent. */
-  readonly notePause: (datastore: DatastoreName, pause: GameDayPause) => Promise<void>;
+  readonly recordPause: (datastore: DatastoreName, pause: GameDayPause) => Promise<void>;
   readonly readProbe: (datastore: DatastoreName) => Promise<ProbeMemory | undefined>;
   /**
    * Replaces `before`, which the caller has read. Nothing is written if another check has replaced it in the meantime.

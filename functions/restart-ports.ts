@@ -1,6 +1,6 @@
 import type { EcsService } from './contract/ecs-services.ts';
 import type { Region } from './contract/region.ts';
-import type { RestartNote } from './contract/restarts.ts';
+import type { RestartRecord } from './contract/restarts.ts';
 import type { CallResult } from './views.ts';
 
 /** One generation of a service's tasks. */
@@ -72,12 +72,12 @@ export interface Ecs {
 /** The record that `Restart` keeps in this Region's journal. */
 export interface RestartJournal {
   /** A strongly consistent read. `revision` changes with every write. */
-  readonly read: () => Promise<{ readonly note: RestartNote; readonly revision: string } | undefined>;
+  readonly read: () => Promise<{ readonly note: RestartRecord; readonly revision: string } | undefined>;
   /** Returns false if the stored revision was not `from`, in which case nothing was written. */
-  readonly replace: (note: RestartNote, from: string | undefined) => Promise<boolean>;
+  readonly replace: (note: RestartRecord, from: string | undefined) => Promise<boolean>;
 }
 
 /** The `Restart` function in any Region. */
 export interface Restarts {
-  readonly noteIn: (region: Region) => Promise<CallResult<RestartNote>>;
+  readonly readRestartRecord: (region: Region) => Promise<CallResult<RestartRecord>>;
 }

@@ -2,13 +2,13 @@ import type { Config } from '../functions/contract/config.ts';
 import { InvalidConfig } from '../functions/contract/define-config.ts';
 import { codeVersion } from './constructs/files.ts';
 import { bundleAhead } from './function-bundles.ts';
-import { onTooLarge, refuseLargeTemplates } from './not-synthesised.ts';
+import { assertTemplateSizes, explainSizeError } from './not-synthesised.ts';
 
 /** Formats a configuration error without a stack trace. Undefined for any other error. */
-const wrongWithConfig = (error: unknown, config: Config | undefined): string | undefined => {
+const formatConfigError = (error: unknown, config: Config | undefined): string | undefined => {
   if (error instanceof InvalidConfig)
     return error.problems.map((problem) => `failover.config.ts: ${problem}`).join('\n');
-  const tooLarge = onTooLarge(error, config);
+  const tooLarge = explainSizeError(error, config);
   return tooLarge && `failover.config.ts: ${tooLarge}`;
 };
 
@@ -24,9 +24,9 @@ try {
   // Validation is disabled to save time in an emergency. The tests validate the templates.
   const app = new App({ builtinCloudFormationValidation: false });
   addFailoverStacks(app, config);
-  refuseLargeTemplates(app.synth());
+  assertTemplateSizes(app.synth());
 } catch (error) {
-  const lines = wrongWithConfig(error, config);
+  const lines = formatConfigError(error, config);
   if (lines === undefined) throw error;
   console.error(lines);
   process.exit(2);

@@ -2,13 +2,13 @@ import { Stack } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
 import type { Config } from '../functions/contract/config.ts';
 import { InvalidConfig } from '../functions/contract/define-config.ts';
-import { prefixOf } from '../functions/contract/deployment.ts';
+import { deploymentPrefix } from '../functions/contract/deployment.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { BackupCopies } from './constructs/backup-buckets.ts';
-import { untaggableIn } from './constructs/platform.ts';
-import { cachesAt } from './constructs/region-context.ts';
+import { listUntaggableTypes } from './constructs/platform.ts';
+import { cachesInRegion } from './constructs/region-context.ts';
 import { GlobalDatastoreFailover } from './global-datastore-failover.ts';
-import { GlobalDatastoreTakeover, refugesOf } from './global-datastore-takeover.ts';
+import { GlobalDatastoreTakeover, listTakeoverRegions } from './global-datastore-takeover.ts';
 import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
 
 /**
@@ -18,45 +18,51 @@ import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
  */
 export const addFailoverStacks = (scope: Construct, config: Config): readonly Stack[] => {
   const taken = config.regions
-    .map((region) => `${prefixOf(config)}failover-${region}`)
+    .map((region) => `${deploymentPrefix(config)}failover-${region}`)
     .find((id) => scope.node.tryFindChild(id));
   if (taken)
     throw new InvalidConfig([
       `name: expected a name that no other configuration uses, because this app already has ${taken}`,
     ]);
-  const stackIn = (region: Region, what: { readonly name: string; readonly description: string }) =>
-    new Stack(scope, `${prefixOf(config)}${what.name}-${region}`, {
+  const createStack = (region: Region, props: { readonly name: string; readonly description: string }) =>
+    new Stack(scope, `${deploymentPrefix(config)}${props.name}-${region}`, {
       env: { account: config.account, region },
-      description: what.description,
+      description: props.description,
       // CloudFormation propagates a stack's tags to all of its resources.
-      tags: untaggableIn(region).length > 0 ? undefined : config.tags,
+      tags: listUntaggableTypes(region).length > 0 ? undefined : config.tags,
       // CloudFormation's 1 MB limit includes indentation. With indentation, the documented number of datastores might
       // not fit.
       suppressTemplateIndentation: true,
     });
 
   const members = config.regions.map((region) => {
-    const stack = stackIn(region, { name: 'failover', description: `Global Datastore failover to ${region}` });
+    const stack = createStack(region, { name: 'failover', description: `Global Datastore failover to ${region}` });
     new GlobalDatastoreFailover(stack, 'Failover', { config });
     return stack;
   });
   const copies = config.regions
-    .filter((region) => cachesAt({ config, region }).length > 0)
+    .filter((region) => cachesInRegion({ config, region }).length > 0)
     .map((region) => {
-      const stack = stackIn(region, { name: 'failover-copies', description: `Copies of backups in ${region}` });
+      const stack = createStack(region, { name: 'failover-copies', description: `Copies of backups in ${region}` });
       new BackupCopies(stack, 'Backups', { config });
       return stack;
     });
-  for (const member of members) for (const receiving of copies) member.addStackDependency(receiving);
-  const refuges = refugesOf(config).map((region) => {
-    const stack = stackIn(region, { name: 'failover-takeover', description: `DNS names that ${region} can take over` });
+  for (const member of members) for (const copiesStack of copies) member.addStackDependency(copiesStack);
+  const takeovers = listTakeoverRegions(config).map((region) => {
+    const stack = createStack(region, {
+      name: 'failover-takeover',
+      description: `DNS names that ${region} can take over`,
+    });
     new GlobalDatastoreTakeover(stack, 'Takeover', { config });
     return stack;
   });
-  if (config.witness === undefined) return [...copies, ...members, ...refuges];
+  if (config.witness === undefined) return [...copies, ...members, ...takeovers];
 
   const region = config.witness;
-  const witness = stackIn(region, { name: 'failover-witness', description: `Global Datastore witness in ${region}` });
+  const witness = createStack(region, {
+    name: 'failover-witness',
+    description: `Global Datastore witness in ${region}`,
+  });
   new GlobalDatastoreWitness(witness, 'Failover', { config });
-  return [...copies, ...members, witness, ...refuges];
+  return [...copies, ...members, witness, ...takeovers];
 };

@@ -10,26 +10,26 @@ const bundler = path.join(import.meta.dirname, 'bundle-functions.ts');
 /**
  * The cache folder for the current sources. Its name includes their hash, so a source change results in a new folder.
  */
-const folderOf = (codeVersion: string): string =>
+const cacheFolder = (codeVersion: string): string =>
   path.join(cache, hash('sha256', `${codeVersion}\n${readFileSync(bundler, 'utf8')}`).slice(0, 16));
 
 /** Bundles the functions in the background. Does nothing if the current sources are already bundled. */
 export const bundleAhead = async (codeVersion: string): Promise<void> => {
-  const folder = folderOf(codeVersion);
+  const folder = cacheFolder(codeVersion);
   if (existsSync(folder)) return;
   const fresh = newFolder();
   await bundleFunctions(fresh);
-  keep(fresh, folder);
+  commitFolder(fresh, folder);
 };
 
 /** Returns the folder with all function bundles, creating them if necessary. */
 export const functionBundles = (codeVersion: string): string => {
-  const folder = folderOf(codeVersion);
+  const folder = cacheFolder(codeVersion);
   if (existsSync(folder)) return folder;
   const fresh = newFolder();
   const { status } = spawnSync(process.execPath, [bundler, fresh], { stdio: 'inherit' });
   if (status !== 0) throw new Error('esbuild could not bundle the functions, see above');
-  keep(fresh, folder);
+  commitFolder(fresh, folder);
   return folder;
 };
 
@@ -44,7 +44,7 @@ const hourMs = 3_600_000;
  * Moves a finished folder into place and deletes other folders that are more than an hour old. Newer folders are kept,
  * because another process may still be using them.
  */
-const keep = (fresh: string, folder: string): void => {
+const commitFolder = (fresh: string, folder: string): void => {
   try {
     renameSync(fresh, folder);
   } catch (error) {

@@ -8,25 +8,25 @@ import { Construct } from 'constructs';
 import type { Config } from '../functions/contract/config.ts';
 import { names } from '../functions/contract/names.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { pageIfUnreported } from './constructs/alarms/backups.ts';
-import { checksStopped } from './constructs/alarms/checks-stopped.ts';
-import { OperationAlarms } from './constructs/alarms/operation.ts';
-import { pageThrough } from './constructs/alarms/parts.ts';
+import { AccessPolicies } from './constructs/access-policies.ts';
+import { addUnreportedAlarms } from './constructs/alarms/backups.ts';
+import { createChecksStoppedAlarm } from './constructs/alarms/checks-stopped.ts';
+import { OperationalAlarms } from './constructs/alarms/operation.ts';
+import { createPageAction } from './constructs/alarms/parts.ts';
 import { addApproval, hasApproval } from './constructs/approval.ts';
 import { Backups } from './constructs/backups.ts';
 import { exportClaims } from './constructs/claims.ts';
 import { addDashboard } from './constructs/dashboard.ts';
 import { GameDays, hasGameDays } from './constructs/game-days.ts';
-import { grantsAt } from './constructs/grants/vocabulary.ts';
+import { createGrants } from './constructs/grants/all-grants.ts';
 import { Journal } from './constructs/journal.ts';
-import { type OwnNetworkProps, ownNetwork } from './constructs/own-network.ts';
-import { People } from './constructs/people.ts';
+import { type OwnNetworkProps, resolveConstructNetwork } from './constructs/own-network.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
-import { refuseLongPolicies } from './constructs/policy-sizes.ts';
+import { validatePolicySizes } from './constructs/policy-sizes.ts';
 import { Probe } from './constructs/probe.ts';
 import { Reconcile } from './constructs/reconcile.ts';
 import type { RegionContext } from './constructs/region-context.ts';
-import { cachesAt, datastoresAt } from './constructs/region-context.ts';
+import { cachesInRegion, datastoresInRegion } from './constructs/region-context.ts';
 import { hasRestart, Restart } from './constructs/restart.ts';
 import { Shared } from './constructs/shared.ts';
 import { stackContext } from './constructs/stack-context.ts';
@@ -96,10 +96,10 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
   constructor(scope: Construct, id: string, props: GlobalDatastoreFailoverProps) {
     super(scope, id);
     const { config } = props;
-    const { connections, vpcConfig } = ownNetwork(this, props);
+    const { connections, vpcConfig } = resolveConstructNetwork(this, props);
     const context: RegionContext = { ...stackContext(this, { ...props, among: config.regions }), vpcConfig };
     applyPlatformSettings(this, context);
-    refuseLongPolicies(this);
+    validatePolicySizes(this);
     exportClaims(this, context);
     if (config.compact) new Shared(this, config);
 
@@ -107,12 +107,12 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     this.journal = new Journal(this, 'Journal');
     const topics = pagingTopics(this, context, props);
     [this.topic, this.pagerTopic, this.chatTopic] = [topics.plain, topics.pager, topics.chat];
-    const stopped =
-      config.fewerWakes && topics.pager ? checksStopped(this, { config, pager: topics.pager }) : undefined;
-    const page = pageThrough(topics, { ...config, delay: stopped?.delay });
-    const allow = grantsAt(context, { journal: this.journal, topics });
+    const checksStoppedAlarm =
+      config.fewerWakes && topics.pager ? createChecksStoppedAlarm(this, { config, pager: topics.pager }) : undefined;
+    const page = createPageAction(topics, { ...config, delay: checksStoppedAlarm?.delay });
+    const allow = createGrants(context, { journal: this.journal, topics });
 
-    const touchCaches = datastoresAt(context).map(
+    const touchCaches = datastoresInRegion(context).map(
       ([name, datastore]) =>
         new TouchCache(this, `TouchCache-${name}`, { context, name, datastore, kind: 'datastores' }),
     );
@@ -124,17 +124,17 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     this.stateMachine = stateMachine;
     this.approval = hasApproval(context) ? addApproval(this, { context, allow }) : undefined;
     this.gameDay = hasGameDays(context) ? new GameDays(this, 'GameDays', { context, allow }).stateMachine : undefined;
-    const people = new People(this, 'People', { context, journal: this.journal });
-    this.operatorPolicy = people.operatorPolicy;
-    this.approverPolicy = people.approverPolicy;
-    this.readerPolicy = people.readerPolicy;
+    const accessPolicies = new AccessPolicies(this, 'People', { context, journal: this.journal });
+    this.operatorPolicy = accessPolicies.operatorPolicy;
+    this.approverPolicy = accessPolicies.approverPolicy;
+    this.readerPolicy = accessPolicies.readerPolicy;
 
     const { receiveAlarm } = new Triggers(this, 'Triggers', { context, allow, page });
     const probe = new Probe(this, 'Probe', { context, allow });
     const reconcile = new Reconcile(this, 'Reconcile', { context, allow });
     // Without `TouchCache`, every check of a new datastore would fail and trigger a false alarm.
     for (const each of [probe, reconcile]) each.node.addDependency(...touchCaches);
-    const operation = new OperationAlarms(this, 'Operation', {
+    const operationalAlarms = new OperationalAlarms(this, 'Operation', {
       stateMachine,
       gameDay: this.gameDay,
       reconcile: reconcile.function,
@@ -142,15 +142,16 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       config,
       page,
     });
-    const backups = cachesAt(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
+    const backups =
+      cachesInRegion(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
     if (backups) {
       [this.backup, this.restore] = [backups.backup, backups.restore];
       const { pager, chat } = topics;
-      if (pager ?? chat) pageIfUnreported(backups, { page: pageThrough({ pager, chat }), config });
+      if (pager ?? chat) addUnreportedAlarms(backups, { page: createPageAction({ pager, chat }), config });
     }
     const restart = hasRestart(context) ? new Restart(this, 'Restart', { context, allow, page }) : undefined;
     const schedules = [backups?.watchSchedule ?? [], restart?.schedule ?? []].flat();
-    stopped?.addAlarm({ suppressor: operation.timedOut, schedules });
-    this.dashboard = config.dashboard ? addDashboard(this, { context, pagePeople: allow.pagePeople }) : undefined;
+    checksStoppedAlarm?.addAlarm({ suppressor: operationalAlarms.timedOut, schedules });
+    this.dashboard = config.dashboard ? addDashboard(this, { context, publishPages: allow.publishPages }) : undefined;
   }
 }

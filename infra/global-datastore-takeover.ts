@@ -6,10 +6,10 @@ import { Construct } from 'constructs';
 import type { Takeover } from '../functions/contract/cache-access.ts';
 import type { Config, Dns } from '../functions/contract/config.ts';
 import { InvalidConfig } from '../functions/contract/define-config.ts';
-import { namesIn } from '../functions/contract/deployment.ts';
+import { deploymentNames } from '../functions/contract/deployment.ts';
 import { names } from '../functions/contract/names.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { takeoverIn, takeoverOf } from '../functions/contract/takeover.ts';
+import { getTakeover, getTakeoverForRegion } from '../functions/contract/takeover.ts';
 import { withoutAccessLog } from './constructs/backup-buckets.ts';
 import { healthCheckerRanges } from './constructs/health-checker-ranges.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
@@ -23,8 +23,8 @@ export interface GlobalDatastoreTakeoverProps {
 }
 
 /** Lists the Regions that are the takeover Region of a datastore. */
-export const refugesOf = ({ datastores }: Config): readonly Region[] => [
-  ...new Set(Object.values(datastores).flatMap((datastore) => takeoverOf(datastore)?.region ?? [])),
+export const listTakeoverRegions = ({ datastores }: Config): readonly Region[] => [
+  ...new Set(Object.values(datastores).flatMap((datastore) => getTakeover(datastore)?.region ?? [])),
 ];
 
 /**
@@ -42,22 +42,22 @@ export class GlobalDatastoreTakeover extends Construct {
   /** The bucket for the takeover flags. Anyone who can write an object to it can point clients to this Region. */
   readonly bucket: IBucket;
 
-  constructor(scope: Construct, id: string, { config, region: named }: GlobalDatastoreTakeoverProps) {
+  constructor(scope: Construct, id: string, { config, region: specifiedRegion }: GlobalDatastoreTakeoverProps) {
     super(scope, id);
-    const among = refugesOf(config);
+    const among = listTakeoverRegions(config);
     if (among.length === 0) throw new InvalidConfig(['datastores: expected one with dns.takeover, got none']);
-    const { region } = stackContext(this, { config, region: named, among });
+    const { region } = stackContext(this, { config, region: specifiedRegion, among });
     applyPlatformSettings(this, { config, region });
-    const bucketName = namesIn(config).flagBucket(region);
+    const bucketName = deploymentNames(config).flagBucket(region);
     this.bucket = flagBucket(this, bucketName);
 
     // The global S3 endpoint may respond with a redirect, which a health check would interpret as a raised flag.
     const host = `${bucketName}.s3.${region}.amazonaws.com`;
-    const { stem } = namesIn(config);
+    const { stem } = deploymentNames(config);
     const canaryCheck = flagCheck(this, 'CanaryCheck', { stem, host, flag: names.canaryFlag });
     canaryCheck.node.addDependency(this.bucket);
     for (const [flag, { dns }] of Object.entries(config.datastores)) {
-      const takeover = takeoverIn({ dns }, region);
+      const takeover = getTakeoverForRegion({ dns }, region);
       if (dns === 'none' || !takeover) continue;
       const check = flagCheck(this, `Check-${flag}`, { stem, host, flag });
       const pair = failoverPair(this, `Name-${flag}`, { dns, takeover, check });
@@ -120,7 +120,7 @@ const flagCheck = (
     healthCheckTags: [{ key: 'Name', value: `${stem}-flag-${flag}` }],
   });
 
-interface Pair {
+interface FailoverPairProps {
   readonly dns: Exclude<Dns, 'none'>;
   readonly takeover: Takeover;
   readonly check: CfnHealthCheck;
@@ -130,7 +130,7 @@ interface Pair {
  * Creates a failover record pair that resolves to the DNS record while the check is healthy, and to the takeover
  * Region's endpoint otherwise.
  */
-const failoverPair = (scope: Construct, id: string, { dns, takeover, check }: Pair): CfnRecordSetGroup => {
+const failoverPair = (scope: Construct, id: string, { dns, takeover, check }: FailoverPairProps): CfnRecordSetGroup => {
   const cname = { name: takeover.name, type: 'CNAME', ttl: String(dns.ttl) };
   return new CfnRecordSetGroup(scope, id, {
     hostedZoneId: dns.zone,

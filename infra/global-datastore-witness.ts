@@ -3,9 +3,9 @@ import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
 import type { Config } from '../functions/contract/config.ts';
 import { InvalidConfig } from '../functions/contract/define-config.ts';
-import { namesIn } from '../functions/contract/deployment.ts';
+import { deploymentNames } from '../functions/contract/deployment.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { type Grant, grant, together } from './constructs/grants/grant.ts';
+import { combineGrants, type Grant, grant } from './constructs/grants/grant.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
 import { arns, type RegionContext } from './constructs/region-context.ts';
 import { stackContext } from './constructs/stack-context.ts';
@@ -32,7 +32,7 @@ export class GlobalDatastoreWitness extends Construct {
     // Keep this scope, because it is part of the logical IDs.
     this.function = new TaskFunction(new Construct(this, 'Witness'), 'Witness', {
       config,
-      functionName: namesIn(context.config).witness,
+      functionName: deploymentNames(context.config).witness,
       description: 'Reports whether the ElastiCache API of a member Region is reachable from this Region.',
       timeout: Duration.seconds(5),
       may: [describeMembers(context)],
@@ -48,11 +48,11 @@ const describeMembers = (context: RegionContext): Grant => {
   const members = Object.values(context.config.datastores).flatMap(({ replicationGroups }) =>
     Object.entries(replicationGroups),
   );
-  const describe = (sid: string, regionOf: (member: Region) => Region) => {
-    const resources = new Set(members.map(([region, id]) => arns(context).replicationGroup(id, regionOf(region))));
+  const describe = (sid: string, getRegion: (member: Region) => Region) => {
+    const resources = new Set(members.map(([region, id]) => arns(context).replicationGroup(id, getRegion(region))));
     return grant({ sid, actions: ['elasticache:DescribeReplicationGroups'], resources: [...resources] });
   };
-  return together(
+  return combineGrants(
     describe('LookAtMembers', (member) => member),
     describe('AskOwnApi', () => context.region),
   );

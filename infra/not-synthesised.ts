@@ -22,48 +22,50 @@ interface Synthesised {
 }
 
 /** Throws an error that `explainSizeError` recognises if CloudFormation would reject a template as too large. */
-export const refuseLargeTemplates = ({ stacks }: Synthesised): void => {
+export const assertTemplateSizes = ({ stacks }: Synthesised): void => {
   for (const { stackName, templateFullPath } of stacks) {
     const { size } = statSync(templateFullPath);
-    const why = `CloudFormation allows ${maxTemplateBytes} bytes per template, but the template for ${stackName} has ${size}`;
-    if (size > maxTemplateBytes) throw Object.assign(new Error(why), { name: templateTooLarge });
+    const message = `CloudFormation allows ${maxTemplateBytes} bytes per template, but the template for ${stackName} has ${size}`;
+    if (size > maxTemplateBytes) throw Object.assign(new Error(message), { name: templateTooLarge });
   }
 };
 
 /** The number of datastores or backed-up caches that fit in one stack. test/infra/limits.world.test.ts checks both. */
-export const roomFor = { datastores: 39, backups: 55 };
+export const stackCapacity = { datastores: 39, backups: 55 };
 
-type Blamable = Partial<Pick<Config, 'datastores' | 'backups' | 'tags'>>;
-type Setting = keyof typeof roomFor;
+type SizedConfig = Partial<Pick<Config, 'datastores' | 'backups' | 'tags'>>;
+type Setting = keyof typeof stackCapacity;
 
 /**
  * If the CDK failed because the stacks are too large, explains in one line what to change. Undefined for any other
  * error.
  */
-export const onTooLarge = (error: unknown, config: Blamable = {}): string | undefined => {
+export const explainSizeError = (error: unknown, config: SizedConfig = {}): string | undefined => {
   const { name, message = '' } = Object(error);
-  const settings = settingsIn(message, config);
-  const blamed = settings.join(' and ');
+  const settings = findResponsibleSettings(message, config);
+  const settingNames = settings.join(' and ');
   // The CDK lists failed validations below a heading.
   const [, policy] = new RegExp(`${policyTooLong}: (.*)`).exec(message) ?? [];
   if (policy !== undefined)
-    return `${policy.includes('/Restart/Restart') ? 'ecsServices' : blamed}: expected fewer, or shorter names. ${policy}`;
+    return `${policy.includes('/Restart/Restart') ? 'ecsServices' : settingNames}: expected fewer, or shorter names. ${policy}`;
   if (name === templateTooLarge)
-    return `${blamed}: expected fewer, ${config.tags ? 'shorter names, or fewer tags' : 'or shorter names'}. ${message}`;
+    return `${settingNames}: expected fewer, ${config.tags ? 'shorter names, or fewer tags' : 'or shorter names'}. ${message}`;
   if (name !== 'TooManyResourcesInStack') return undefined;
   const [only = 'datastores', other] = settings;
-  const room = other ? `${roomFor.datastores} datastores or ${roomFor.backups} caches` : roomFor[only];
-  return `${blamed}: expected no more than fit in one stack (about ${room}): move the rest to a named configuration. ${message.split(': AWS::')[0]}`;
+  const capacity = other
+    ? `${stackCapacity.datastores} datastores or ${stackCapacity.backups} caches`
+    : stackCapacity[only];
+  return `${settingNames}: expected no more than fit in one stack (about ${capacity}): move the rest to a named configuration. ${message.split(': AWS::')[0]}`;
 };
 
 /**
  * Finds the settings that fill the stack mentioned in the message. If the stack name does not include a Region, all
  * settings are returned.
  */
-const settingsIn = (message: string, config: Blamable): readonly Setting[] => {
-  const regionsOf = (setting: Setting): readonly string[] =>
+const findResponsibleSettings = (message: string, config: SizedConfig): readonly Setting[] => {
+  const getRegions = (setting: Setting): readonly string[] =>
     Object.values({ ...config[setting] }).flatMap(({ replicationGroups }) => Object.keys(replicationGroups));
-  const used = (['datastores', 'backups'] as const).filter((setting) => regionsOf(setting).length > 0);
-  const there = used.filter((setting) => regionsOf(setting).some((region) => message.includes(region)));
-  return [there, used].find((settings) => settings.length > 0) ?? ['datastores'];
+  const used = (['datastores', 'backups'] as const).filter((setting) => getRegions(setting).length > 0);
+  const inMessage = used.filter((setting) => getRegions(setting).some((region) => message.includes(region)));
+  return [inMessage, used].find((settings) => settings.length > 0) ?? ['datastores'];
 };

@@ -3,19 +3,19 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Config } from '../functions/contract/config.ts';
 import { loadCdk } from './load-cdk.ts';
-import { NotSynthesised, onTooLarge, refuseLargeTemplates } from './not-synthesised.ts';
+import { assertTemplateSizes, explainSizeError, NotSynthesised } from './not-synthesised.ts';
 
 /** A single listener removes all temporary folders, because Node warns about more than ten listeners. */
-const temporary: string[] = [];
+const temporaryFolders: string[] = [];
 const removeTemporary = (): void => {
-  for (const folder of temporary) rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  for (const folder of temporaryFolders) rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
 };
 
 /** Creates a folder that is removed when the process exits. */
 export const temporaryAssembly = (): string => {
   const folder = mkdtempSync(path.join(tmpdir(), 'failover-assembly-'));
-  if (temporary.length === 0) process.once('exit', removeTemporary);
-  temporary.push(folder);
+  if (temporaryFolders.length === 0) process.once('exit', removeTemporary);
+  temporaryFolders.push(folder);
   return folder;
 };
 
@@ -28,19 +28,19 @@ export const synthesise = async (config: Config, outdir: string = temporaryAssem
   try {
     const skipped = { analyticsReporting: false, builtinCloudFormationValidation: false, treeMetadata: false };
     const app = new App({ outdir, ...skipped });
-    quietly(() => addFailoverStacks(app, config));
-    refuseLargeTemplates(quietly(() => app.synth()));
+    withoutStderr(() => addFailoverStacks(app, config));
+    assertTemplateSizes(withoutStderr(() => app.synth()));
     return outdir;
   } catch (cause) {
-    const [why] = String(onTooLarge(cause, config) ?? Object(cause).message).split('\n');
-    throw new NotSynthesised(`the configuration does not synthesise: ${why}`, { cause });
+    const [reason] = String(explainSizeError(cause, config) ?? Object(cause).message).split('\n');
+    throw new NotSynthesised(`the configuration does not synthesise: ${reason}`, { cause });
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
   }
 };
 
 /** Suppresses the line that the CDK prints when it stages the function code. The CDK has no setting for this. */
-export const quietly = <T>(work: () => T): T => {
+export const withoutStderr = <T>(work: () => T): T => {
   const { write } = process.stderr;
   process.stderr.write = () => true;
   try {

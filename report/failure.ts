@@ -1,33 +1,35 @@
 import type { CaughtError } from '../functions/contract/run-state.ts';
-import { failureKindOf, isDenial, isThrottled } from '../functions/shared/call-result.ts';
-import { deniedIn } from '../functions/shared/denial.ts';
-import { errorMessage, isRefusal, messageOf, plainMessage, remedyOf } from '../functions/shared/errors.ts';
+import { classifyCallFailure, isDenial, isThrottled } from '../functions/shared/call-result.ts';
+import { parseDeniedAction } from '../functions/shared/denial.ts';
+import { errorMessage, getErrorMessage, getRemedy, isRejectedCall, plainMessage } from '../functions/shared/errors.ts';
 
 /**
  * Explains why a step or run failed. This project's own errors have a readable message, but errors from AWS and the SDK
  * do not.
  */
-export const whyFailed = (error: CaughtError): string => {
+export const describeRunError = (error: CaughtError): string => {
   const message = errorMessage(error);
-  const isOurs = remedyOf(error.Error) !== undefined && Boolean(error.Cause);
-  return denial(message) ?? (isOurs ? plainMessage(message) : byName(error.Error));
+  const isOwnError = getRemedy(error.Error) !== undefined && Boolean(error.Cause);
+  return describeDenial(message) ?? (isOwnError ? plainMessage(message) : describeErrorName(error.Error));
 };
 
 /** Explains why one of the report's own reads failed. */
-export const whyUnread = (error: unknown): string => {
-  if (failureKindOf(error) === 'dark') return 'no response';
+export const describeReadError = (error: unknown): string => {
+  if (classifyCallFailure(error) === 'dark') return 'no response';
   const { name = 'Error' } = Object(error);
-  return denial(messageOf(error)) ?? (name === 'Error' ? messageOf(error) : byName(name));
+  return (
+    describeDenial(getErrorMessage(error)) ?? (name === 'Error' ? getErrorMessage(error) : describeErrorName(name))
+  );
 };
 
-const denial = (message: string): string | undefined => {
-  const denied = deniedIn(message);
+const describeDenial = (message: string): string | undefined => {
+  const denied = parseDeniedAction(message);
   return denied && `AWS denied the permission ${denied.action}`;
 };
 
-const byName = (name: string): string => {
+const describeErrorName = (name: string): string => {
   if (/timed?out/i.test(name)) return 'the request timed out';
   if (isThrottled({ name })) return 'AWS throttled the call';
   if (isDenial(name)) return 'AWS denied the call';
-  return isRefusal({ Error: name }) ? `AWS rejected the call (${name})` : `the error was ${name}`;
+  return isRejectedCall({ Error: name }) ? `AWS rejected the call (${name})` : `the error was ${name}`;
 };

@@ -1,10 +1,10 @@
 import { isGdfDryRun } from '../functions/contract/execution-name.ts';
 import { GameDayReport } from '../functions/contract/game-day.ts';
-import { knownParts } from '../functions/contract/known-parts.ts';
-import { failureKindOf } from '../functions/shared/call-result.ts';
+import { parseKnownParts } from '../functions/contract/known-parts.ts';
+import { classifyCallFailure } from '../functions/shared/call-result.ts';
 import type { ReportedDatastore } from './aws/connect.ts';
 import { readExecution } from './aws/read-execution.ts';
-import { downSinceOf } from './compose/restore-outage.ts';
+import { getRestoreOutageStart } from './compose/restore-outage.ts';
 import type { PastRun } from './read-history.ts';
 import type { RunRecord } from './source.ts';
 
@@ -17,32 +17,32 @@ export class UnknownRun extends Error {
 export const findRun = async (
   reported: ReportedDatastore,
   past: readonly PastRun[],
-  wanted: string | undefined,
+  requested: string | undefined,
 ): Promise<RunRecord> => {
   const { datastore, regions } = reported;
-  const known = wanted === undefined ? (past.find(({ counts }) => counts) ?? past[0]) : undefined;
-  const run = wanted ?? known?.run;
+  const defaultRun = requested === undefined ? (past.find(({ counts }) => counts) ?? past[0]) : undefined;
+  const run = requested ?? defaultRun?.run;
   if (run === undefined) throw new UnknownRun(`${datastore} has no finished runs in ${regions.join(', ')}`);
-  const named = run.startsWith('arn:') ? [run.split(':')[3] ?? ''] : regions;
+  const candidateRegions = run.startsWith('arn:') ? [run.split(':')[3] ?? ''] : regions;
   let failure: unknown;
-  for (const region of known ? [known.region] : named) {
+  for (const region of defaultRun ? [defaultRun.region] : candidateRegions) {
     const found = await readExecution(reported, { region, run }).catch((error: unknown) => {
-      const isDark = failureKindOf(error) === 'dark';
-      failure = isDark ? new UnknownRun(`${run} was not found, and ${region} is not responding`) : error;
+      const isUnreachable = classifyCallFailure(error) === 'dark';
+      failure = isUnreachable ? new UnknownRun(`${run} was not found, and ${region} is not responding`) : error;
     });
-    const owner = found && subjectOf(found);
+    const owner = found && getRunSubject(found);
     if (owner !== undefined && owner !== datastore)
       throw new UnknownRun(`${run} belongs to ${owner}, not to ${datastore}`);
     if (found) return found;
   }
   const kept = past.find((each) => each.run === run.split(':').at(-1));
-  if (kept) return fromNote(kept);
+  if (kept) return runFromJournal(kept);
   if (failure) throw failure;
   throw new UnknownRun(`${datastore} has no run named ${run} in ${regions.join(', ')}`);
 };
 
 /** Extracts a run's datastore or cache from the input of its last state. */
-const subjectOf = ({ state }: RunRecord): unknown => {
+const getRunSubject = ({ state }: RunRecord): unknown => {
   const { run, day, restore, datastore, cache } = Object(state);
   return run?.datastore ?? day?.datastore ?? restore?.cache ?? datastore ?? cache;
 };
@@ -51,17 +51,19 @@ const subjectOf = ({ state }: RunRecord): unknown => {
  * Reads the other runs for the report: a game day's switchovers, or otherwise the runs that ended during the same
  * outage.
  */
-export const othersOf = async (
+export const readOtherRuns = async (
   reported: ReportedDatastore,
   main: RunRecord,
   past: readonly PastRun[],
 ): Promise<readonly RunRecord[]> => {
-  if (main.workflow !== 'game-day') return besides(main, past).map(fromNote);
-  const moves = knownParts(GameDayReport, main.output)?.executions ?? [];
+  if (main.workflow !== 'game-day') return findConcurrentRuns(main, past).map(runFromJournal);
+  const moves = parseKnownParts(GameDayReport, main.output)?.executions ?? [];
   const read = await Promise.all(
     moves.map(async (run) => {
       const kept = past.find((each) => each.run === run.split(':').at(-1));
-      return (await readExecution(reported, { region: run.split(':')[3] ?? '', run })) ?? (kept && fromNote(kept));
+      return (
+        (await readExecution(reported, { region: run.split(':')[3] ?? '', run })) ?? (kept && runFromJournal(kept))
+      );
     }),
   );
   return read.filter((each) => each !== undefined);
@@ -70,20 +72,20 @@ export const othersOf = async (
 /**
  * The maximum number of other runs to show. More would add nothing, because a held run is started again every minute.
  */
-const maxBesides = 10;
+const maxOtherRuns = 10;
 
-const besides = (main: RunRecord, past: readonly PastRun[]): PastRun[] => {
+const findConcurrentRuns = (main: RunRecord, past: readonly PastRun[]): PastRun[] => {
   const { name, region, startedAt, endedAt, state } = main;
-  const { badSince = downSinceOf(main) } = Object(Object(Object(state).assessment).evidence);
+  const { badSince = getRestoreOutageStart(main) } = Object(Object(Object(state).assessment).evidence);
   const since = typeof badSince === 'number' ? Math.min(badSince, startedAt) : startedAt;
   return past
     .filter((other) => other.region === region && other.run !== name && !isGdfDryRun(other.run))
     .filter((other) => other.endedAt >= since && other.endedAt <= (endedAt ?? Number.POSITIVE_INFINITY))
-    .slice(0, maxBesides);
+    .slice(0, maxOtherRuns);
 };
 
 /** Rebuilds a run from its journal record, after Step Functions has deleted the execution. */
-export const fromNote = ({ run, region, workflow, endedAt, outcome, kept }: PastRun): RunRecord => {
+export const runFromJournal = ({ run, region, workflow, endedAt, outcome, kept }: PastRun): RunRecord => {
   const { state, ...output } = Object(kept);
   const startedAt = Date.parse(Object(Object(state).run).openedAt ?? output.openedAt);
   return {

@@ -1,7 +1,7 @@
 /**
  * Formats a duration, such as `2.4 s`, `44 s`, `4 min 10 s` or `2 h 5 min`. Only durations under 10 s have a decimal.
  */
-export const lengthOf = (ms: number): string => {
+export const formatElapsed = (ms: number): string => {
   if (Math.abs(ms) < 100) return `${Math.round(ms)} ms`;
   const whole = Math.round(ms / 1000);
   if (whole < 10) return `${Math.round(ms / 100) / 10} s`;
@@ -11,16 +11,17 @@ export const lengthOf = (ms: number): string => {
   return parts.filter(Boolean).join(' ');
 };
 
-export const isoOf = (ms: number): string => new Date(ms).toISOString();
+export const toIsoString = (ms: number): string => new Date(ms).toISOString();
 
 /** Formats the time of day for use in sentences. */
-export const timeOf = (at: string): string => `${at.slice(11, 19)} UTC`;
+export const formatClockTime = (at: string): string => `${at.slice(11, 19)} UTC`;
 
 /** Formats the date and time. */
-export const dateTimeOf = (at: string): string => `${at.slice(0, 10)} ${timeOf(at)}`;
+export const formatDateAndTime = (at: string): string => `${at.slice(0, 10)} ${formatClockTime(at)}`;
 
 /** Formats a number, such as `1,234`. */
-export const numberOf = (count: number): string => count.toLocaleString('en-US');
+export const formatNumber = (count: number): string => count.toLocaleString('en-US');
 
 /** Formats a count with its noun, such as `1 write` or `2 writes`. */
-export const counted = (count: number, noun: string): string => `${numberOf(count)} ${noun}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string): string =>
+  `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;

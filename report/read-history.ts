@@ -4,7 +4,7 @@ import type { Region } from '../functions/contract/region.ts';
 import { dayMs } from '../functions/shared/time.ts';
 import type { ReportedDatastore } from './aws/connect.ts';
 import { type Note, readNotes } from './aws/read-notes.ts';
-import { whyUnread } from './failure.ts';
+import { describeReadError } from './failure.ts';
 
 /**
  * A run from its Region's journal. The journal keeps runs that moved the primary indefinitely, and other runs for 90
@@ -42,9 +42,9 @@ export const readHistory = async ({
     regions.map(async (region) => {
       try {
         const notes = await readNotes({ connect, deployment, datastore, region });
-        return { runs: notes.map((note) => pastRun(note, region)), unread: [], error: undefined };
+        return { runs: notes.map((note) => toPastRun(note, region)), unread: [], error: undefined };
       } catch (error) {
-        return { runs: [], unread: [`the journal in ${region}: ${whyUnread(error)}`], error };
+        return { runs: [], unread: [`the journal in ${region}: ${describeReadError(error)}`], error };
       }
     }),
   );
@@ -57,19 +57,19 @@ export const readHistory = async ({
 };
 
 /** The record of a run or game day that ended with a result. For a failed run, the record is the text of its page. */
-const End = z.object({
+const ResultRecord = z.object({
   outcome: z.string().optional(),
   verdict: z.string().optional(),
   reason: z.string(),
   closedAt: z.iso.datetime(),
 });
 
-const changing = ['lossless', 'lossy', 'separated', 'adopted', 'passed', 'failed', 'restored', 'published'];
-const lifeMs = 90 * dayMs;
+const significantOutcomes = ['lossless', 'lossy', 'separated', 'adopted', 'passed', 'failed', 'restored', 'published'];
+const retentionMs = 90 * dayMs;
 
-const pastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region): PastRun => {
+const toPastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region): PastRun => {
   const kept = parseJson(text);
-  const end = End.safeParse(kept).data;
+  const end = ResultRecord.safeParse(kept).data;
   const outcome = end?.outcome ?? end?.verdict ?? 'failed';
   return {
     run,
@@ -77,8 +77,8 @@ const pastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region): 
     workflow,
     outcome,
     kept,
-    endedAt: end ? Date.parse(end.closedAt) : expiresAt * 1000 - lifeMs,
+    endedAt: end ? Date.parse(end.closedAt) : expiresAt * 1000 - retentionMs,
     reason: end?.reason ?? text.split('\n', 1).join(),
-    counts: changing.includes(outcome),
+    counts: significantOutcomes.includes(outcome),
   };
 };

@@ -1,17 +1,17 @@
-import { servicesOf } from '../functions/contract/ecs-services.ts';
+import { listEcsServices } from '../functions/contract/ecs-services.ts';
 import { parseJson } from '../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../functions/contract/published-endpoint.ts';
 import { minuteMs } from '../functions/shared/time.ts';
-import { targetOf } from '../functions/state/published-parameter.ts';
+import { getTargetHost } from '../functions/state/published-parameter.ts';
 import type { ReportedDatastore, Window } from './aws/connect.ts';
 import { readAlarms, readMetrics } from './aws/read-cloudwatch.ts';
 import { readPublished } from './aws/read-published.ts';
 import { readRestarts } from './aws/read-restarts.ts';
-import { knownOf, outageOf } from './compose/known.ts';
-import { downSinceOf } from './compose/restore-outage.ts';
-import { whyUnread } from './failure.ts';
-import { askersIn } from './find-askers.ts';
-import { findRun, othersOf } from './find-run.ts';
+import { getRestoreOutageStart } from './compose/restore-outage.ts';
+import { extractRunFacts, getOutageStart } from './compose/run-facts.ts';
+import { describeReadError } from './failure.ts';
+import { findRequestingRuns } from './find-requesting-runs.ts';
+import { findRun, readOtherRuns } from './find-run.ts';
 import { readHistory } from './read-history.ts';
 import type { PublishedVersion, RunRecord, Source } from './source.ts';
 
@@ -26,31 +26,33 @@ export const readSource = async (
   const { connect, deployment, datastore, regions } = subject;
   const history = await readHistory(subject);
   const unread = [...history.unread];
-  const attempt = async <T>(what: string, nothing: T, read: () => Promise<T>): Promise<T> => {
+  const attempt = async <T>(what: string, fallback: T, read: () => Promise<T>): Promise<T> => {
     try {
       return await read();
     } catch (error) {
-      unread.push(`${what}: ${whyUnread(error)}`);
-      return nothing;
+      unread.push(`${what}: ${describeReadError(error)}`);
+      return fallback;
     }
   };
 
   const main = await findRun(subject, history.runs, run);
-  const noted = await attempt('the other runs', [], () => othersOf(subject, main, history.runs));
-  const window = windowOf([main, ...noted], now);
+  const recorded = await attempt('the other runs', [], () => readOtherRuns(subject, main, history.runs));
+  const window = computeWindow([main, ...recorded], now);
   const published: Record<string, readonly PublishedVersion[]> = {};
   const read = await Promise.all(
     regions.map(async (region) => {
       const place = { connect, deployment, datastore, region };
-      const services = servicesOf(subject, region);
+      const services = listEcsServices(subject, region);
       const [versions, alarms, askers, note] = await Promise.all([
         attempt(`the parameter in ${region}`, [], () => readPublished(place)),
         attempt(`the alarms in ${region}`, [], () => readAlarms(place, window)),
-        attempt(`the approval requests in ${region}`, [], () => askersIn(place, { main, past: history.runs, now })),
+        attempt(`the approval requests in ${region}`, [], () =>
+          findRequestingRuns(place, { main, past: history.runs, now }),
+        ),
         services.length > 0 ? attempt(`the restarts in ${region}`, undefined, () => readRestarts(place)) : undefined,
       ]);
       published[region] = versions;
-      const hosts = hostsOf(versions, { region, window });
+      const hosts = listPublishedHosts(versions, { region, window });
       return {
         alarms,
         askers,
@@ -65,8 +67,8 @@ export const readSource = async (
   return {
     datastore,
     run: main,
-    others: withAskers(
-      noted,
+    others: mergeRequestingRuns(
+      recorded,
       read.flatMap(({ askers }) => askers),
     ),
     published,
@@ -79,20 +81,23 @@ export const readSource = async (
 };
 
 /** Prefers the execution, which has more detail than the journal record of the same run. */
-const withAskers = (noted: readonly RunRecord[], askers: readonly RunRecord[]): readonly RunRecord[] => {
-  if (askers.length === 0) return noted;
-  const byName = new Map([...noted, ...askers].map((run) => [`${run.region} ${run.name}`, run]));
+const mergeRequestingRuns = (recorded: readonly RunRecord[], askers: readonly RunRecord[]): readonly RunRecord[] => {
+  if (askers.length === 0) return recorded;
+  const byName = new Map([...recorded, ...askers].map((run) => [`${run.region} ${run.name}`, run]));
   return [...byName.values()].sort((a, b) => b.startedAt - a.startedAt);
 };
 
 /** The time shown before and after the runs, for comparison. */
 const marginMs = 10 * minuteMs;
 
-const beginOf = (run: RunRecord): number =>
-  Math.min(run.startedAt, outageOf(knownOf(run))?.firstBadAt ?? downSinceOf(run) ?? run.startedAt);
+const getStart = (run: RunRecord): number =>
+  Math.min(
+    run.startedAt,
+    getOutageStart(extractRunFacts(run))?.firstBadAt ?? getRestoreOutageStart(run) ?? run.startedAt,
+  );
 
-const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
-  from: Math.min(...runs.map(beginOf)) - marginMs,
+const computeWindow = (runs: readonly RunRecord[], now: number): Window => ({
+  from: Math.min(...runs.map(getStart)) - marginMs,
   to: Math.min(now, Math.max(...runs.map(({ endedAt }) => endedAt ?? now)) + marginMs),
 });
 
@@ -100,15 +105,15 @@ const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
  * Lists the Region's own endpoints that were published during the window. A secondary has none in the window, so its
  * last published endpoint is used.
  */
-const hostsOf = (
+const listPublishedHosts = (
   versions: readonly PublishedVersion[],
   { region, window }: { readonly region: string; readonly window: Window },
 ): readonly string[] => {
-  const own = versions.flatMap(({ at, value }, index) => {
+  const localHosts = versions.flatMap(({ at, value }, index) => {
     const parameter = PublishedEndpoint.safeParse(parseJson(value)).data;
     const isInWindow = at <= window.to && (versions[index + 1]?.at ?? window.to) >= window.from;
-    return parameter?.primaryRegion === region ? { host: targetOf(parameter), isInWindow } : [];
+    return parameter?.primaryRegion === region ? { host: getTargetHost(parameter), isInWindow } : [];
   });
-  const used = own.filter(({ isInWindow }) => isInWindow);
-  return (used.length > 0 ? used : own.slice(-1)).map(({ host }) => host);
+  const used = localHosts.filter(({ isInWindow }) => isInWindow);
+  return (used.length > 0 ? used : localHosts.slice(-1)).map(({ host }) => host);
 };

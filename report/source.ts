@@ -1,6 +1,6 @@
 import type { EcsService } from '../functions/contract/ecs-services.ts';
 import type { Region } from '../functions/contract/region.ts';
-import type { RestartNote } from '../functions/contract/restarts.ts';
+import type { RestartRecord } from '../functions/contract/restarts.ts';
 import type { CaughtError } from '../functions/contract/run-state.ts';
 import type { Publication, Report, TimelineEvent } from './contract.ts';
 
@@ -19,7 +19,7 @@ export interface Source {
   /** The host that the DNS record currently points to. It is read only if the run could not update the record. */
   readonly dnsTarget?: string | undefined;
   /** Each Region's listed ECS services and the state that `Restart` has recorded there. */
-  readonly services?: readonly { region: Region; services: readonly EcsService[]; note: RestartNote | undefined }[];
+  readonly services?: readonly { region: Region; services: readonly EcsService[]; note: RestartRecord | undefined }[];
   readonly alarms: readonly AlarmChange[];
   readonly metrics: readonly Metric[];
   /** The data that could not be read, with the reasons. */
@@ -28,7 +28,7 @@ export interface Source {
   /** The sandbox endpoint, if the data does not come from AWS. */
   readonly endpoint?: string | undefined;
   /** A drill's observations from outside AWS. */
-  readonly observed?: Observed | undefined;
+  readonly observed?: DrillObservations | undefined;
 }
 
 /** A run, taken from its execution or from its journal record. */
@@ -81,7 +81,7 @@ export interface Metric {
  * A drill's observations from outside AWS, covering its clients, its servers and its own actions. Times are in Unix
  * milliseconds.
  */
-export interface Observed {
+export interface DrillObservations {
   /** The start of the drill, which is either a Region outage or a request. */
   readonly origin: { readonly at: number; readonly what: string };
   readonly happenings: readonly TimelineEvent[];

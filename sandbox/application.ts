@@ -1,11 +1,11 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { clustersOf } from '../functions/contract/backup-clusters.ts';
+import { listCacheClusters } from '../functions/contract/backup-clusters.ts';
 import { withAddresses } from './application/addresses.ts';
 import type { Plan } from './application/plan.ts';
 import { type ProcessGroup, startGroup } from './application/process-group.ts';
-import { trusting } from './application/trust.ts';
+import { createTrustEnvironment } from './application/trust.ts';
 import type { Environment, RunTask, TaskReports } from './aws/services/ecs/model.ts';
 import { startWatchdog } from './redis/server.ts';
 import { freePort } from './world/datastores.ts';
@@ -32,7 +32,7 @@ export interface Listener {
   readonly onEnd?: (task: Task, how: string | undefined) => void;
 }
 
-export interface Played {
+export interface ApplicationOptions {
   readonly plan: Plan;
   readonly command: string;
   /** Whether a task can reach caches in other Regions. @default true */
@@ -57,7 +57,7 @@ export class Application {
   readonly #unsubscribe: () => void;
   #stopped: Promise<void> | undefined;
 
-  constructor(world: World, { plan, command, hasPeering = true, ...listener }: Played & Listener) {
+  constructor(world: World, { plan, command, hasPeering = true, ...listener }: ApplicationOptions & Listener) {
     this.#world = world;
     this.#plan = plan;
     this.#command = command;
@@ -66,7 +66,7 @@ export class Application {
     const folder = mkdtempSync(path.join(tmpdir(), 'gdf-'));
     this.#watchdog = startWatchdog(folder);
     const [authority] = [...world.redis.values()].flatMap(({ clientOptions }) => clientOptions.tls?.ca ?? []);
-    const trust = authority && trusting(authority, { folder, inherited: process.env });
+    const trust = authority && createTrustEnvironment(authority, { folder, inherited: process.env });
     // Python buffers its output when writing to a pipe.
     this.#inherited = { PYTHONUNBUFFERED: '1', ...process.env, ...trust, ...plan.passwords };
     this.#unsubscribe = world.network.onChange(() => this.#freezeLostRegions());
@@ -105,11 +105,11 @@ export class Application {
     };
   };
 
-  #start(task: Task, { environment, reports, isRetired }: Start): ProcessGroup {
+  #start(task: Task, { environment, reports, isRetired }: TaskStartOptions): ProcessGroup {
     const { onStart, onLine, onEnd } = this.#listener;
     this.tasks.push(task);
     onStart?.(task);
-    const reach = { addresses: addressesIn(this.#world), onlyIn: this.#hasPeering ? undefined : task.region };
+    const reach = { addresses: getHostAddresses(this.#world), onlyIn: this.#hasPeering ? undefined : task.region };
     const env = { ...this.#inherited, PORT: String(task.port), ...withAddresses(environment, reach) };
     const group = startGroup(this.#command, { env, onLine: (line) => onLine?.(task, line) });
     this.#running.set(task, group);
@@ -135,19 +135,19 @@ export class Application {
    */
   #freezeLostRegions(): void {
     for (const [{ region }, group] of this.#running)
-      group.signal(this.#world.network.isDark(region) ? 'SIGSTOP' : 'SIGCONT');
+      group.signal(this.#world.network.isUnreachable(region) ? 'SIGSTOP' : 'SIGCONT');
   }
 }
 
-interface Start {
+interface TaskStartOptions {
   readonly environment: Environment;
   readonly reports: TaskReports;
   readonly isRetired: () => boolean;
 }
 
-const addressesIn = ({ config, serversOf }: World): ReadonlyMap<string, string> =>
+const getHostAddresses = ({ config, serversOf }: World): ReadonlyMap<string, string> =>
   new Map(
     Object.values({ ...config.datastores, ...config.backups })
-      .flatMap(clustersOf)
+      .flatMap(listCacheClusters)
       .flatMap((cluster) => [...(serversOf(cluster)?.names() ?? [])]),
   );

@@ -4,11 +4,11 @@ import { l02 } from './checkers/l02-every-execution-ends.ts';
 import { l03 } from './checkers/l03-crashes-are-survived.ts';
 import { l04 } from './checkers/l04-everything-agrees.ts';
 import { l05 } from './checkers/l05-constant-work.ts';
-import { l06 } from './checkers/l06-waits-for-no-dark-region.ts';
+import { l06 } from './checkers/l06-no-wait-for-lost-region.ts';
 import { l07 } from './checkers/l07-route53-is-not-needed.ts';
 import { l08 } from './checkers/l08-no-silence.ts';
 import { l09 } from './checkers/l09-break-glass.ts';
-import { l10 } from './checkers/l10-name-follows-the-refuge.ts';
+import { l10 } from './checkers/l10-dns-takeover.ts';
 import { l11 } from './checkers/l11-services-follow.ts';
 import { n01 } from './checkers/n01-two-confirmations.ts';
 import { n02 } from './checkers/n02-no-data-arriving.ts';
@@ -16,16 +16,16 @@ import { n03 } from './checkers/n03-unknown-is-not-down.ts';
 import { n04 } from './checkers/n04-read-again.ts';
 import { n05 } from './checkers/n05-observers-without-path.ts';
 import { n06 } from './checkers/n06-roles-are-clear.ts';
-import { n07 } from './checkers/n07-target-is-fit.ts';
+import { n07 } from './checkers/n07-target-is-eligible.ts';
 import { n08 } from './checkers/n08-one-per-cooldown.ts';
 import { n09 } from './checkers/n09-switch.ts';
 import { n10 } from './checkers/n10-one-claim.ts';
-import { n11 } from './checkers/n11-copies-of-alarms.ts';
+import { n11 } from './checkers/n11-duplicate-alarms.ts';
 import { n12 } from './checkers/n12-called-once.ts';
 import { n13 } from './checkers/n13-done-when-real.ts';
 import { n14 } from './checkers/n14-promoted-by-others.ts';
 import { n15 } from './checkers/n15-publishes-reality.ts';
-import { n16 } from './checkers/n16-values-grow.ts';
+import { n16 } from './checkers/n16-epochs-never-decrease.ts';
 import { n17 } from './checkers/n17-only-configured.ts';
 import { n18 } from './checkers/n18-no-failback.ts';
 import { n19 } from './checkers/n19-game-days.ts';
@@ -34,10 +34,10 @@ import { n21 } from './checkers/n21-events-are-hints.ts';
 import { n22 } from './checkers/n22-names-are-looked-up.ts';
 import { n23 } from './checkers/n23-endpoints-of-elasticache.ts';
 import { n24 } from './checkers/n24-no-secrets.ts';
-import { n25 } from './checkers/n25-separated-by-people.ts';
+import { n25 } from './checkers/n25-separation-needs-approval.ts';
 import { n26 } from './checkers/n26-lossless.ts';
-import { n27 } from './checkers/n27-sound-backups.ts';
-import { n28 } from './checkers/n28-logins-go-to-elasticache.ts';
+import { n27 } from './checkers/n27-good-backups.ts';
+import { n28 } from './checkers/n28-credentials-go-to-elasticache.ts';
 import { n29 } from './checkers/n29-approval-is-kept.ts';
 import { n30 } from './checkers/n30-staged-outages.ts';
 import { n31 } from './checkers/n31-highest-epoch.ts';
@@ -46,10 +46,10 @@ import { n32 } from './checkers/n32-restarts-follow-changes.ts';
 export type {
   AcknowledgedWrite,
   Checker,
+  GroundTruth,
+  GuaranteeId,
   MemberHosts,
-  PromiseId,
   RunRecord,
-  Truth,
   Violation,
 } from './checkers/checker.ts';
 

@@ -59,8 +59,8 @@ export class AdjustableClock implements Clock {
     timer.disarm();
     const waitMs = Math.max(0, timer.due - this.now());
     // Node timers can fire a millisecond before `Date` reaches the due time.
-    const onceDue = (): void => (this.now() < timer.due ? this.#arm(timer) : this.#fire(timer));
-    timer.disarm = realClock.after(Math.min(waitMs, longestMs), onceDue);
+    const fireIfDue = (): void => (this.now() < timer.due ? this.#arm(timer) : this.#fire(timer));
+    timer.disarm = realClock.after(Math.min(waitMs, maxTimeoutMs), fireIfDue);
   }
 
   #fire(timer: Timer): void {
@@ -76,7 +76,7 @@ export class AdjustableClock implements Clock {
 }
 
 /** The maximum delay of a Node timer, about 25 days. A timer with a longer delay would fire immediately. */
-const longestMs = 2 ** 31 - 1;
+const maxTimeoutMs = 2 ** 31 - 1;
 
 interface Timer {
   readonly due: number;

@@ -5,7 +5,7 @@ import type { Targets } from './cloudformation/resource-type.ts';
 import { type DeployedStack, deployStack } from './cloudformation/stack.ts';
 import { SandboxError } from './world/options.ts';
 
-export { Permissions, type Targets, Trusts } from './cloudformation/resource-type.ts';
+export { Permissions, type Targets, TrustPolicies } from './cloudformation/resource-type.ts';
 export type { DeployedResource, DeployedStack } from './cloudformation/stack.ts';
 
 /**
@@ -62,12 +62,12 @@ export interface Assembly {
 
 /** Reads a cloud assembly, including nested assemblies. Throws `SandboxError`. */
 export const readAssembly = (directory: string): Assembly => {
-  const { artifacts } = read(join(directory, 'manifest.json'), Manifest);
+  const { artifacts } = readJsonFile(join(directory, 'manifest.json'), Manifest);
   const stacks = new Map<string, AssembledStack>();
   const nested: Assembly[] = [];
   const assets = new Map<string, string>();
 
-  for (const id of inOrder(artifacts)) {
+  for (const id of sortByDependencies(artifacts)) {
     const artifact = artifacts[id];
     if (!artifact) continue;
     const { type, environment = '', properties } = artifact;
@@ -86,22 +86,22 @@ const readStack = (
   artifact: { id: string; environment: string; properties: unknown },
 ): AssembledStack => {
   const { templateFile, stackName } = StackProperties.parse(artifact.properties);
-  const place = /^aws:\/\/(\d{12})\/([a-z0-9-]+)$/.exec(artifact.environment);
-  if (!place)
+  const match = /^aws:\/\/(\d{12})\/([a-z0-9-]+)$/.exec(artifact.environment);
+  if (!match)
     throw new SandboxError(
       `stack ${artifact.id}: its environment is ${artifact.environment}, but the sandbox needs an account and a Region`,
     );
-  const [, account = '', region = ''] = place;
-  const template = read(join(directory, templateFile), Template);
+  const [, account = '', region = ''] = match;
+  const template = readJsonFile(join(directory, templateFile), Template);
   return { name: stackName ?? artifact.id, region, account, template };
 };
 
 const readAssets = (directory: string, file: string, assets: Map<string, string>): void => {
-  for (const { source, destinations } of Object.values(read(join(directory, file), Assets).files))
+  for (const { source, destinations } of Object.values(readJsonFile(join(directory, file), Assets).files))
     for (const { objectKey } of Object.values(destinations)) assets.set(objectKey, resolve(directory, source.path));
 };
 
-const read = <T>(file: string, schema: z.ZodType<T>): T => {
+const readJsonFile = <T>(file: string, schema: z.ZodType<T>): T => {
   if (!existsSync(file)) throw new SandboxError(`${file} does not exist: run npx cdk synth`);
   const parsed = schema.safeParse(JSON.parse(readFileSync(file, 'utf8')));
   if (parsed.success) return parsed.data;
@@ -110,7 +110,7 @@ const read = <T>(file: string, schema: z.ZodType<T>): T => {
   );
 };
 
-const inOrder = (artifacts: z.infer<typeof Manifest>['artifacts']): readonly string[] => {
+const sortByDependencies = (artifacts: z.infer<typeof Manifest>['artifacts']): readonly string[] => {
   const ordered = new Set<string>();
   const visit = (id: string): void => {
     if (ordered.has(id)) return;

@@ -29,7 +29,7 @@ export interface Dns {
 /** Starts a real DNS server on UDP and TCP. Resolves once both are listening, or rejects with the system error. */
 export const startDns = async ({ host = '127.0.0.1', port = 0, history, ...rest }: DnsOptions): Promise<Dns> => {
   const resolver = createResolver(rest);
-  const note = history && noteChanges(history);
+  const note = history && createChangeRecorder(history);
   const answer = (transport: 'udp' | 'tcp') => (query: Buffer) =>
     answerPacket(query, { resolver, transport, ...(note && { note }) });
   const tcp = createTcpServer(answer('tcp'));
@@ -83,13 +83,13 @@ const bindBoth = async (
   }
 };
 
-const noteChanges = (history: History) => {
+const createChangeRecorder = (history: History) => {
   const last = new Map<string, string>();
   return ({ name, type, resolution }: Exchange): void => {
     const question = `${name.toLowerCase()} ${type}`;
-    const said = JSON.stringify([resolution.rcode, resolution.answers]);
-    if (last.get(question) === said) return;
-    last.set(question, said);
+    const serialised = JSON.stringify([resolution.rcode, resolution.answers]);
+    if (last.get(question) === serialised) return;
+    last.set(question, serialised);
     const answers = resolution.answers.map((answer) => `${answer.name} ${answer.type} ${JSON.stringify(answer.data)}`);
     const detail = { question, rcode: resolution.rcode, answers };
     history.append({ kind: 'effect', name: 'dns:AnswerChanged', detail });

@@ -151,26 +151,26 @@ interface Rule {
 }
 
 const matches = (site: CallSite, call: PlannedCall): boolean => {
-  const { role, session } = callerOf(call);
+  const { role, session } = identifyCaller(call);
   return (
     (site.service === undefined ? !isNonAws(call.service) : site.service === call.service) &&
     (site.operation === undefined || site.operation === call.operation) &&
     (site.region === undefined || site.region === call.region) &&
     (site.from === undefined || site.from === call.from) &&
     (site.role === undefined || site.role === role) &&
-    (site.function === undefined || isNamed(session, site.function)) &&
+    (site.function === undefined || matchesHandlerName(session, site.function)) &&
     (site.callers === undefined || session !== undefined)
   );
 };
 
-const callerOf = ({ principal }: PlannedCall) =>
+const identifyCaller = ({ principal }: PlannedCall) =>
   principal.kind === 'role' ? { role: principal.roleArn.split('/').at(-1), session: principal.session } : {};
 
 /**
  * Whether a physical name belongs to a handler's function. Names that CloudFormation generates contain the construct
  * name, which may be truncated: `…-FailoverWorkflowPromoteRegionA5C-1A2B`, `…-FailoverWorkflowPublishParameter-1A2B`.
  */
-export const isNamed = (physical: string | undefined, name: string): boolean => {
+export const matchesHandlerName = (physical: string | undefined, name: string): boolean => {
   if (physical === undefined || physical === name) return physical === name;
   const parts = physical
     .split('-')
@@ -179,14 +179,14 @@ export const isNamed = (physical: string | undefined, name: string): boolean => 
     );
   return parts.some((part) => {
     if (part.startsWith(name)) return /^[0-9A-F]*$/.test(part.slice(name.length));
-    return part.length >= LONG_ENOUGH && name.startsWith(part);
+    return part.length >= MIN_UNIQUE_PREFIX && name.startsWith(part);
   });
 };
 
 /**
  * A truncated name of this length identifies its handler, because no two handler names share their first 8 characters.
  */
-const LONG_ENOUGH = 8;
+const MIN_UNIQUE_PREFIX = 8;
 
 /** The non-AWS systems that `TouchCache` calls. */
 export type NonAwsService = 'redis' | 'dns';

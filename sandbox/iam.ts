@@ -1,6 +1,12 @@
 import type { Principal } from './aws/service.ts';
 import { type Conditions, conditionsHold } from './iam/conditions.ts';
-import { matchesAction, matchesResource, type PolicyDocument, type Statement, statementsOf } from './iam/policy.ts';
+import {
+  matchesAction,
+  matchesResource,
+  type PolicyDocument,
+  parsePolicyDocument,
+  type Statement,
+} from './iam/policy.ts';
 
 /**
  * The access that a request requires. Every resource must be allowed. `conditions` contains the request's condition
@@ -12,7 +18,7 @@ export interface Access {
   readonly conditions?: Conditions;
 }
 
-export type Verdict =
+export type AuthorizationResult =
   | { readonly allowed: true }
   | {
       readonly allowed: false;
@@ -22,7 +28,7 @@ export type Verdict =
       readonly resource: string;
     };
 
-export type Authorize = (principal: Principal, access: Access) => Verdict;
+export type Authorize = (principal: Principal, access: Access) => AuthorizationResult;
 
 /** A deployed role. */
 interface Role {
@@ -33,7 +39,7 @@ interface Role {
 }
 
 /** Statements that were removed from a role's policies. */
-interface Withdrawn {
+interface RemovedStatements {
   readonly statements: readonly Statement[];
   /** Restores the role's original policies. */
   readonly restore: () => void;
@@ -50,7 +56,7 @@ export interface Iam {
   /** Deletes a role and its policies. Credentials that were issued for it lose all permissions. */
   remove(roleArn: string): void;
   /** Removes the matching statements from a role's policies, to test what breaks without them. */
-  withdraw(roleArn: string, matches: (statement: Statement) => boolean): Withdrawn;
+  withdraw(roleArn: string, matches: (statement: Statement) => boolean): RemovedStatements;
   role(roleArn: string): Role | undefined;
   roles(): readonly Role[];
   /**
@@ -62,23 +68,27 @@ export interface Iam {
 
 export const createIam = (): Iam => {
   const roles = new Map<string, { policies: PolicyDocument[]; trust: PolicyDocument | undefined }>();
-  const roleOf = (arn: string) => {
+  const getOrCreateRole = (arn: string) => {
     const role = roles.get(arn) ?? { policies: [], trust: undefined };
     roles.set(arn, role);
     return role;
   };
-  const asRole = ([arn, { policies, trust }]: [string, ReturnType<typeof roleOf>]): Role => ({ arn, policies, trust });
+  const asRole = ([arn, { policies, trust }]: [string, ReturnType<typeof getOrCreateRole>]): Role => ({
+    arn,
+    policies,
+    trust,
+  });
   return {
     allow: (arn, document) => {
-      const statements = statementsOf(document, `policy of ${arn}`);
-      roleOf(arn).policies.push(statements);
+      const statements = parsePolicyDocument(document, `policy of ${arn}`);
+      getOrCreateRole(arn).policies.push(statements);
     },
     trust: (arn, document) => {
-      roleOf(arn).trust = statementsOf(document, `trust policy of ${arn}`);
+      getOrCreateRole(arn).trust = parsePolicyDocument(document, `trust policy of ${arn}`);
     },
     remove: (arn) => void roles.delete(arn),
     withdraw: (arn, matches) => {
-      const role = roleOf(arn);
+      const role = getOrCreateRole(arn);
       const before = role.policies;
       role.policies = before.map((statements) => statements.filter((statement) => !matches(statement)));
       const restore = () => {
@@ -95,8 +105,8 @@ export const createIam = (): Iam => {
       if (principal.kind === 'administrator') return { allowed: true };
       const statements = statementsFor(roles.get(principal.roleArn)?.policies, access.action);
       const resources = access.resources.length > 0 ? access.resources : ['*'];
-      const refusals = resources.map((resource) => refusalOf(statements, access, resource));
-      return refusals.find((refusal) => refusal !== undefined) ?? { allowed: true };
+      const denials = resources.map((resource) => findDenial(statements, access, resource));
+      return denials.find((denial) => denial !== undefined) ?? { allowed: true };
     },
   };
 };
@@ -105,29 +115,38 @@ export const createIam = (): Iam => {
  * Caches statements by a role's policy list and then by action, because a role requests the same few actions
  * repeatedly.
  */
-const byAction = new WeakMap<readonly PolicyDocument[], { count: number; statements: Map<string, Statement[]> }>();
+const statementCache = new WeakMap<
+  readonly PolicyDocument[],
+  { count: number; statements: Map<string, Statement[]> }
+>();
 
 /** Returns the statements that apply to an action, regardless of their resources and conditions. */
 const statementsFor = (policies: readonly PolicyDocument[] | undefined, action: string): readonly Statement[] => {
   if (!policies) return [];
-  const known = byAction.get(policies);
+  const cached = statementCache.get(policies);
   // Policy lists are append-only and policies are immutable, so an equal count means that the cache is current.
-  const current = known?.count === policies.length ? known : { count: policies.length, statements: new Map() };
-  byAction.set(policies, current);
-  const found = current.statements.get(action) ?? policies.flat().filter((statement) => isAbout(statement, action));
+  const current = cached?.count === policies.length ? cached : { count: policies.length, statements: new Map() };
+  statementCache.set(policies, current);
+  const found =
+    current.statements.get(action) ?? policies.flat().filter((statement) => coversAction(statement, action));
   current.statements.set(action, found);
   return found;
 };
 
 /** An explicit deny takes precedence over any allow, and the default is an implicit deny. */
-const refusalOf = (statements: readonly Statement[], access: Access, resource: string): Verdict | undefined => {
+const findDenial = (
+  statements: readonly Statement[],
+  access: Access,
+  resource: string,
+): AuthorizationResult | undefined => {
   let allowed = false;
   for (const statement of statements) {
-    if (!covers(statement, access, resource)) continue;
-    const holds = conditionsHold(statement.conditions, access.conditions ?? {});
+    if (!coversResource(statement, access, resource)) continue;
+    const conditionResult = conditionsHold(statement.conditions, access.conditions ?? {});
     // An unsupported operator could either allow or deny, so the request is denied with that reason.
-    if (typeof holds === 'object') return { allowed: false, resource, reason: `because ${holds.unknown}` };
-    if (!holds) continue;
+    if (typeof conditionResult === 'object')
+      return { allowed: false, resource, reason: `because ${conditionResult.unknown}` };
+    if (!conditionResult) continue;
     if (statement.effect === 'Deny')
       return { allowed: false, resource, reason: 'with an explicit deny in an identity-based policy' };
     allowed = true;
@@ -137,8 +156,8 @@ const refusalOf = (statements: readonly Statement[], access: Access, resource: s
   return { allowed: false, resource, reason };
 };
 
-const isAbout = ({ actions }: Statement, action: string): boolean =>
+const coversAction = ({ actions }: Statement, action: string): boolean =>
   actions.patterns.some((pattern) => matchesAction(pattern, action)) !== actions.negated;
 
-const covers = ({ resources }: Statement, { conditions = {} }: Access, resource: string): boolean =>
+const coversResource = ({ resources }: Statement, { conditions = {} }: Access, resource: string): boolean =>
   resources.patterns.some((pattern) => matchesResource(pattern, resource, conditions)) !== resources.negated;

@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import { acceptName, acceptPayload, createRegistry, functionNotFound } from './lambda/accept.ts';
-import { createDormancy, type Idleness } from './lambda/dormancy.ts';
+import { createRegistry, functionNotFound, resolveFunctionName, validateInvokePayload } from './lambda/accept.ts';
 import { FunctionWorker, logStreamName } from './lambda/function-worker.ts';
+import { createInactivityTracker, type InactivitySettings } from './lambda/inactivity.ts';
 import { createBlackoutWaiter } from './lambda/network.ts';
 import { createPool } from './lambda/pool.ts';
 import {
   type FunctionSpec,
-  functionNameOf,
   type Invocation,
   type InvocationResult,
   type LambdaPorts,
-  regionOf,
+  parseFunctionName,
+  parseFunctionRegion,
 } from './lambda/ports.ts';
 import { type Attempt, runEvent, runInvocation } from './lambda/run-invocation.ts';
 
@@ -37,7 +37,7 @@ export interface LambdaRuntime {
   readonly invoke: (invocation: Invocation) => Promise<InvocationResult>;
   /** Immediately kills all of a function's workers, even if they are busy. Returns the number of workers. */
   readonly kill: (nameOrArn: string, region?: string) => number;
-  readonly idleness: Idleness;
+  readonly idleness: InactivitySettings;
   /** Makes a function inactive. Its next invocation fails and reactivates it. */
   readonly deactivate: (name: string, region: string) => void;
   /** Lists the physical names and Regions of the running functions. Functions in an unreachable Region are omitted. */
@@ -57,7 +57,7 @@ const MAX_WORKERS = 8;
 export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
   const { clock, account, uuid = randomUUID } = ports;
   const registry = createRegistry();
-  const dormancy = createDormancy(clock);
+  const dormancy = createInactivityTracker(clock);
   const blackouts = createBlackoutWaiter(ports.network);
   const { environment = (spec, logStream) => new FunctionWorker(spec, ports, logStream) } = ports;
   const start = (spec: FunctionSpec) => environment(spec, logStreamName(clock.now(), uuid()));
@@ -69,10 +69,10 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
 
   const invoke: LambdaRuntime['invoke'] = async (invocation) => {
     const { functionName, region, callerRoleArn } = invocation;
-    const name = acceptName(functionName, region);
+    const name = resolveFunctionName(functionName, region);
     const spec = registry.get(region, name);
     if (!spec) throw functionNotFound({ region, account, name });
-    const payload = acceptPayload(invocation);
+    const payload = validateInvokePayload(invocation);
     dormancy.admit(spec);
     const requestId = uuid();
     const current = () => registry.isCurrent(spec);
@@ -101,11 +101,11 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
       const before = registry.remove(region, name);
       if (before) pool.retire(before);
     },
-    find: (nameOrArn, region) => registry.get(region, acceptName(nameOrArn, region)),
+    find: (nameOrArn, region) => registry.get(region, resolveFunctionName(nameOrArn, region)),
     list: registry.inRegion,
     invoke,
-    kill: (nameOrArn, region = regionOf(nameOrArn)) => {
-      const name = functionNameOf(nameOrArn);
+    kill: (nameOrArn, region = parseFunctionRegion(nameOrArn)) => {
+      const name = parseFunctionName(nameOrArn);
       return pool.kill(({ spec }) => spec.name === name && (region === undefined || spec.region === region));
     },
     idleness: dormancy.idleness,
@@ -116,7 +116,7 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
     },
     working: () =>
       [...working].flatMap(({ spec: { region, name } }) =>
-        ports.network.isDark(region) ? [] : [`${name} in ${region}`],
+        ports.network.isUnreachable(region) ? [] : [`${name} in ${region}`],
       ),
     drained: async () => {
       while (events.size > 0) await Promise.all(events);

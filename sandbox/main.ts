@@ -1,18 +1,18 @@
 import { sandboxPort, sandboxProgram } from '../cli/programs.ts';
 import { terminal } from '../cli/terminal.ts';
 import { columns, indented, type Line } from '../cli/text.ts';
-import { type Command, helpCommand, hideWarningsOfNode, runProgram, UsageError } from './commands/command-line.ts';
-import { onRunningSandbox } from './commands/on-running.ts';
+import { type Command, helpCommand, runProgram, suppressNodeWarnings, UsageError } from './commands/command-line.ts';
+import { remoteCommands } from './commands/remote-commands.ts';
 import { up } from './commands/up.ts';
 
-const commands: Readonly<Record<string, Command>> = { up, ...onRunningSandbox };
+const commands: Readonly<Record<string, Command>> = { up, ...remoteCommands };
 
 const help: readonly Line[] = [
   `${sandboxProgram} <command>`,
   'Simulates AWS Regions on this machine, with real Redis servers.',
   '',
   ...columns(
-    Object.entries(commands).map(([name, { arguments: takes, summary }]) => [`${name} ${takes}`, summary]),
+    Object.entries(commands).map(([name, { arguments: usage, summary }]) => [`${name} ${usage}`, summary]),
   ).map(indented),
   '',
   'Options for up:',
@@ -37,7 +37,7 @@ const help: readonly Line[] = [
   'The other commands act on the running sandbox. If several are running, add --port N.',
 ];
 
-hideWarningsOfNode();
+suppressNodeWarnings();
 
 await runProgram('sandbox', async () => {
   const [name = '--help', ...args] = process.argv.slice(2);

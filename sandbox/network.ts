@@ -8,7 +8,7 @@ export type Traffic = 'api' | 'cache' | 'replication' | 'clients' | 'dns';
  * The state of one direction of a link: open, silently cut, or slow and lossy (lost packets are retransmitted, as in
  * TCP).
  */
-export type Way = 'open' | 'cut' | { readonly latencyMs: number; readonly lossRate: number };
+export type LinkState = 'open' | 'cut' | { readonly latencyMs: number; readonly lossRate: number };
 
 /**
  * An impairment of one direction between two locations, for some or all traffic. A location's link to itself can also
@@ -19,7 +19,7 @@ export interface LinkFault {
   readonly to: Place;
   /** @default all traffic */
   readonly traffic?: readonly Traffic[];
-  readonly way: Exclude<Way, 'open'>;
+  readonly way: Exclude<LinkState, 'open'>;
 }
 
 /**
@@ -28,7 +28,7 @@ export interface LinkFault {
  * https://docs.aws.amazon.com/whitepapers/latest/aws-fault-isolation-boundaries/global-services.html
  */
 export const route53Place = 'route53';
-const route53Home = 'us-east-1';
+const route53Region = 'us-east-1';
 
 /**
  * Tracks reachability between locations. Whole Regions can be unreachable, links can be cut, and single directions can
@@ -64,18 +64,18 @@ export class Network {
   }
 
   /** Returns the state of one direction for one kind of traffic. Impairments are cumulative. */
-  way(from: Place, to: Place, traffic: Traffic): Way {
+  way(from: Place, to: Place, traffic: Traffic): LinkState {
     if (!this.reaches(from, to)) return 'cut';
-    let sum: Exclude<Way, 'cut'> = 'open';
+    let sum: Exclude<LinkState, 'cut'> = 'open';
     for (const fault of this.#impairments) {
       if (fault.from !== from || fault.to !== to || fault.traffic?.includes(traffic) === false) continue;
       if (fault.way === 'cut') return 'cut';
-      sum = sum === 'open' ? fault.way : added(sum, fault.way);
+      sum = sum === 'open' ? fault.way : combineImpairments(sum, fault.way);
     }
     return sum;
   }
 
-  isDark(region: string): boolean {
+  isUnreachable(region: string): boolean {
     return this.#blackouts.has(region);
   }
 
@@ -100,30 +100,30 @@ export class Network {
   cut(a: Place, b: Place): void {
     this.#index(a);
     this.#index(b);
-    this.#cuts.add(link(a, b));
+    this.#cuts.add(toLinkKey(a, b));
     this.#apply('cut', { a, b });
   }
 
   mend(a: Place, b: Place): void {
     this.#index(a);
     this.#index(b);
-    this.#cuts.delete(link(a, b));
+    this.#cuts.delete(toLinkKey(a, b));
     this.#apply('mend', { a, b });
   }
 
   /** Applies several one-way impairments atomically. The returned function removes those that still exist. */
   impair(faults: readonly LinkFault[]): () => void {
     for (const { from, to } of faults) [from, to].map((place) => this.#index(place));
-    const own = faults.map((fault) => ({ ...fault }));
-    for (const fault of own) this.#impairments.add(fault);
+    const copies = faults.map((fault) => ({ ...fault }));
+    for (const fault of copies) this.#impairments.add(fault);
     this.#update(() => {
-      for (const fault of own) this.#record(...namedImpairment(fault));
+      for (const fault of copies) this.#record(...toImpairmentEntry(fault));
     });
     return () => {
-      const left = own.filter((fault) => this.#impairments.delete(fault));
-      if (left.length === 0) return;
+      const removed = copies.filter((fault) => this.#impairments.delete(fault));
+      if (removed.length === 0) return;
       this.#update(() => {
-        for (const fault of left) this.#record(...namedRepair(fault));
+        for (const fault of removed) this.#record(...toRepairEntry(fault));
       });
     };
   }
@@ -149,23 +149,23 @@ export class Network {
   }
 
   /** Updates the table first, then the history, then the listeners. */
-  #update(note: () => void): void {
+  #update(record: () => void): void {
     const lost = new Set<string>();
     for (const { from, to, traffic, way } of this.#impairments)
       if (way === 'cut' && traffic === undefined) lost.add(`${from}>${to}`);
     for (const from of this.places)
       for (const to of this.places) {
-        const whole = !this.#isDown(from) && !this.#isDown(to);
-        const open = whole && !this.#cuts.has(link(from, to)) && !lost.has(`${from}>${to}`);
+        const areBothUp = !this.#isDown(from) && !this.#isDown(to);
+        const open = areBothUp && !this.#cuts.has(toLinkKey(from, to)) && !lost.has(`${from}>${to}`);
         this.cells[this.#index(from) * this.places.length + this.#index(to)] = open ? 1 : 0;
       }
-    note();
+    record();
     for (const listener of this.#listeners) listener();
   }
 
   #isDown(place: Place): boolean {
     if (place !== route53Place) return this.#blackouts.has(place);
-    return this.#route53 === 'shares-fate' ? this.#blackouts.has(route53Home) : this.#route53 === 'down';
+    return this.#route53 === 'shares-fate' ? this.#blackouts.has(route53Region) : this.#route53 === 'down';
   }
 
   #index(place: Place): number {
@@ -175,21 +175,24 @@ export class Network {
   }
 }
 
-const link = (a: Place, b: Place): string => [a, b].sort().join('|');
+const toLinkKey = (a: Place, b: Place): string => [a, b].sort().join('|');
 
-const added = (one: Exclude<Way, string>, other: Exclude<Way, string>): Exclude<Way, string> => ({
-  latencyMs: one.latencyMs + other.latencyMs,
-  lossRate: 1 - (1 - one.lossRate) * (1 - other.lossRate),
+const combineImpairments = (
+  first: Exclude<LinkState, string>,
+  second: Exclude<LinkState, string>,
+): Exclude<LinkState, string> => ({
+  latencyMs: first.latencyMs + second.latencyMs,
+  lossRate: 1 - (1 - first.lossRate) * (1 - second.lossRate),
 });
 
-type Named = [name: string, detail: Record<string, unknown>];
+type FaultEntry = [name: string, detail: Record<string, unknown>];
 
-const namedImpairment = ({ from, to, traffic, way }: LinkFault): Named =>
+const toImpairmentEntry = ({ from, to, traffic, way }: LinkFault): FaultEntry =>
   way === 'cut' && traffic === undefined
     ? ['cut-one-way', { from, to }]
     : ['impaired', { from, to, traffic: traffic ?? 'all', way }];
 
-const namedRepair = ({ from, to, traffic, way }: LinkFault): Named =>
+const toRepairEntry = ({ from, to, traffic, way }: LinkFault): FaultEntry =>
   way === 'cut' && traffic === undefined
     ? ['mend-one-way', { from, to }]
     : ['repaired', { from, to, traffic: traffic ?? 'all', way }];

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { configFile, type ProxyPlan } from '../cli/proxy/plan.ts';
 import { type ProxyFiles, proxyFiles } from '../cli/proxy/proxy-files.ts';
-import { writeInto } from '../cli/proxy/proxy-folder.ts';
+import { writeProxyFiles } from '../cli/proxy/proxy-folder.ts';
 import { findProgram, startWatchdog } from './redis/server.ts';
 import { freePort } from './world/datastores.ts';
 import { SandboxError } from './world/options.ts';
@@ -27,7 +27,7 @@ export const findHaproxy = (searchPath: string = process.env.PATH ?? ''): string
   findProgram('haproxy', searchPath) ?? findProgram('haproxy', searchPath.replaceAll('/bin', '/sbin'));
 
 /** Throws `SandboxError` if HAProxy is not installed. */
-export const theHaproxy = (): string => {
+export const requireHaproxy = (): string => {
   const program = findHaproxy();
   if (program) return program;
   throw new SandboxError(
@@ -37,7 +37,7 @@ export const theHaproxy = (): string => {
 
 /** Returns the version of the installed HAProxy, such as `2.6.12`. */
 export const haproxyVersion = (): string =>
-  /version ([\d.]+)/.exec(execFileSync(theHaproxy(), ['-v'], { encoding: 'utf8' }))?.[1] ?? 'unknown';
+  /version ([\d.]+)/.exec(execFileSync(requireHaproxy(), ['-v'], { encoding: 'utf8' }))?.[1] ?? 'unknown';
 
 /**
  * Starts HAProxy with the files that `gdf proxy` generates. Resolves once it is listening, which is before its first
@@ -46,7 +46,7 @@ export const haproxyVersion = (): string =>
 export const startProxy = (plan: ProxyPlan, env: Environment = {}): Promise<RunningProxy> =>
   startHaproxy(proxyFiles(plan), { env });
 
-interface Start {
+interface HaproxyOptions {
   readonly env?: Environment;
   readonly flags?: readonly string[];
   /** The open file limit, which HAProxy cannot raise. */
@@ -59,16 +59,16 @@ interface Start {
  */
 export const startHaproxy = async (
   files: ProxyFiles,
-  { env, flags = [], maxFiles }: Start = {},
+  { env, flags = [], maxFiles }: HaproxyOptions = {},
 ): Promise<RunningProxy> => {
-  const program = theHaproxy();
+  const program = requireHaproxy();
   const [port, statusPort] = await Promise.all([freePort(), freePort()]);
   const folder = mkdtempSync(path.join(tmpdir(), 'failover-proxy-'));
   const watchdog = startWatchdog(folder);
-  writeInto(folder, files);
+  writeProxyFiles(folder, files);
   const args = [...flags, '-f', path.join(folder, configFile)];
-  const limited = ['-c', `ulimit -n ${maxFiles} && exec "$0" "$@"`, program, ...args];
-  const child = spawn(maxFiles ? '/bin/sh' : program, maxFiles ? limited : args, {
+  const ulimitArgs = ['-c', `ulimit -n ${maxFiles} && exec "$0" "$@"`, program, ...args];
+  const child = spawn(maxFiles ? '/bin/sh' : program, maxFiles ? ulimitArgs : args, {
     env: { PROXY_LISTEN: `127.0.0.1:${port}`, PROXY_STATUS: `127.0.0.1:${statusPort}`, ...env },
     stdio: ['ignore', 'ignore', 'pipe'],
     detached: true,
@@ -82,7 +82,7 @@ export const startHaproxy = async (
   });
   const stop = async (): Promise<void> => void (await Promise.all([watchdog.strike(), ended]));
   while (!child.stderr.closed) {
-    if (await answersAt(statusPort)) return { port, statusPort, pid, log: () => log, stop };
+    if (await respondsToHttp(statusPort)) return { port, statusPort, pid, log: () => log, stop };
     await wait(20);
   }
   await ended;
@@ -90,7 +90,7 @@ export const startHaproxy = async (
 };
 
 /** An open port is not enough, because HAProxy can still fail to bind another port. */
-const answersAt = (port: number): Promise<boolean> =>
+const respondsToHttp = (port: number): Promise<boolean> =>
   fetch(`http://127.0.0.1:${port}/`, { method: 'HEAD', headers: { connection: 'close' } }).then(
     () => true,
     () => false,

@@ -2,33 +2,33 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { isCheckout } from '../cli/programs.ts';
 import type { Place } from './aws/service.ts';
-import type { Backing } from './aws/services/elasticache/model.ts';
-import { contentOfFile } from './aws/services/s3.ts';
+import type { CacheDataPlane } from './aws/services/elasticache/model.ts';
+import { contentFromFile } from './aws/services/s3.ts';
 import type { Network } from './network.ts';
 import { type Certificate, issueCertificate } from './redis/certificates.ts';
 import { clusterMode } from './redis/cluster-mode.ts';
 import { ClusterRoutes } from './redis/cluster-routes.ts';
-import { endpointsOf, type RedisCluster, type RedisEndpoint, shardsIn } from './redis/endpoints.ts';
+import { assignEndpoints, listRegionShards, type RedisCluster, type RedisEndpoint } from './redis/endpoints.ts';
 import { createFleet, type Fleet } from './redis/fleet.ts';
 import { oneShard } from './redis/one-shard.ts';
 import { openRelays, type Relays } from './redis/relays.ts';
-import type { Beginning, Replication } from './redis/replication.ts';
-import { findRedisServer, isVersion7OrLater, type Login, RedisServerUnusable } from './redis/server.ts';
-import { openTlsFronts } from './redis/tls-fronts.ts';
+import type { InitialRedisState, Replication } from './redis/replication.ts';
+import { findRedisServer, isVersion7OrLater, RedisServerUnusable, type ServerCredentials } from './redis/server.ts';
+import { openTlsTerminators } from './redis/tls-terminators.ts';
 import type { Address } from './relay.ts';
 import { Cleanup } from './world/options.ts';
 
-export { type Login, RedisServerUnusable } from './redis/server.ts';
+export { RedisServerUnusable, type ServerCredentials } from './redis/server.ts';
 export { type Address, AddressUnavailable } from './relay.ts';
 
-interface RedisOptions extends Beginning {
+interface RedisOptions extends InitialRedisState {
   readonly network: Network;
   /** The public port, which is the same on every loopback address. */
   readonly port: number;
   /** One cluster per Region, all with the same layout. The others replicate from `primary`. */
   readonly clusters: readonly RedisCluster[];
   /** @default no authentication */
-  readonly login?: Login | undefined;
+  readonly login?: ServerCredentials | undefined;
   /** The number of clusters in the Region that already use this port. @default 0 */
   readonly clustersAtPort?: number;
   /** The path to redis-server or valkey-server. @default the one on the PATH */
@@ -44,7 +44,7 @@ export interface ClientOptions {
 }
 
 /** The real servers in all Regions, behind relays that enforce the simulated network state. */
-export interface RedisServers extends Omit<Backing, 'create'> {
+export interface RedisServers extends Omit<CacheDataPlane, 'create'> {
   readonly clusterMode: boolean;
   /** Node ids in ElastiCache format, such as `sessions-use1-001`, or `sessions-use1-0002-001` in cluster mode. */
   readonly nodes: readonly string[];
@@ -82,11 +82,11 @@ export interface RedisServers extends Omit<Backing, 'create'> {
 export const startRedis = async (options: RedisOptions): Promise<RedisServers> => {
   const { network, port } = options;
   const inClusterMode = options.clusters.some(({ clusterEnabled }) => clusterEnabled);
-  const server = usableServer(options.server, inClusterMode);
+  const server = resolveServerBinary(options.server, inClusterMode);
   // AWS allows two Regions to use the same id. In that case, the node names include their Region.
   const isAmbiguous = new Set(options.clusters.map(({ id }) => id)).size < options.clusters.length;
   const endpoints = options.clusters
-    .flatMap((cluster) => endpointsOf(cluster, network.places.indexOf(cluster.region) + 1, options.clustersAtPort))
+    .flatMap((cluster) => assignEndpoints(cluster, network.places.indexOf(cluster.region) + 1, options.clustersAtPort))
     .map((endpoint) => (isAmbiguous ? { ...endpoint, node: `${endpoint.node}-${endpoint.region}` } : endpoint));
   const cleanup = new Cleanup();
   const running = new Cleanup();
@@ -100,7 +100,7 @@ export const startRedis = async (options: RedisOptions): Promise<RedisServers> =
     running.add(() => Promise.all([...fleet.nodes.values()].map((node) => node.stop())));
     const hosts = endpoints.flatMap(({ host, loopback }) => [host, loopback]);
     const certificate = options.clusters.some(({ tls }) => tls) ? issueCertificate(hosts, fleet.folder) : undefined;
-    const fronts = certificate && (await openTlsFronts(fleet, certificate, serverless));
+    const fronts = certificate && (await openTlsTerminators(fleet, certificate, serverless));
     running.add(() => fronts?.close());
     const sockets = { socketOf: (node: string) => fleet.node(node).socket, clientSocketOf: fronts?.socketOf };
     const routes = inClusterMode ? new ClusterRoutes({ endpoints, fleet, network }) : undefined;
@@ -109,15 +109,20 @@ export const startRedis = async (options: RedisOptions): Promise<RedisServers> =
     const parts = { options, endpoints, fleet, relays, certificate };
     const replication = routes ? clusterMode({ ...parts, routes, port }) : oneShard(parts);
     await replication.start(options);
-    return { ...serversOf(parts, replication), clusterMode: inClusterMode, shutDown, stop: () => cleanup.run() };
+    return {
+      ...buildServerControls(parts, replication),
+      clusterMode: inClusterMode,
+      shutDown,
+      stop: () => cleanup.run(),
+    };
   } catch (error) {
     await cleanup.run();
     throw error;
   }
 };
 
-const usableServer = (named: string | undefined, inClusterMode: boolean): string => {
-  const server = named ?? findRedisServer();
+const resolveServerBinary = (requestedPath: string | undefined, inClusterMode: boolean): string => {
+  const server = requestedPath ?? findRedisServer();
   if (!server)
     throw new RedisServerUnusable(
       `neither valkey-server nor redis-server is on the PATH: ${isCheckout ? 'script/bootstrap installs one' : 'install one of them'}`,
@@ -135,7 +140,7 @@ interface RedisParts {
   readonly certificate: Certificate | undefined;
 }
 
-const serversOf = (
+const buildServerControls = (
   parts: RedisParts,
   { promote, demote }: Replication,
 ): Omit<RedisServers, 'clusterMode' | 'shutDown' | 'stop'> => {
@@ -151,10 +156,10 @@ const serversOf = (
     separate: promote,
     dump: ({ region }, node) =>
       Promise.all(
-        shardsIn(endpoints, region).map(async ({ leader }) => {
+        listRegionShards(endpoints, region).map(async ({ leader }) => {
           const file = path.join(fleet.folder, `${randomUUID()}.rdb`);
           await fleet.node(node ?? leader.node).save(file);
-          return contentOfFile(file);
+          return contentFromFile(file);
         }),
       ),
     nodes: [...fleet.nodes.keys()],

@@ -55,12 +55,12 @@ export const relay = async (options: RelayOptions): Promise<Relay> => {
   };
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true, noDelay: true }, (client) => {
     const { gate, target } = options.detour?.(client) ?? options;
-    carry(track(client), {
+    forwardConnection(track(client), {
       gate,
       connect: () => track(createConnection({ ...target(), allowHalfOpen: true, noDelay: true })),
     });
   });
-  const address = await listening(server, options.listen);
+  const address = await startListening(server, options.listen);
   const close = (): Promise<void> =>
     new Promise((resolve) => {
       server.close(() => resolve());
@@ -69,12 +69,12 @@ export const relay = async (options: RelayOptions): Promise<Relay> => {
   return {
     address,
     stopListening: () => void server.close(),
-    listenAgain: () => listeningAgain(server, address),
+    listenAgain: () => listenWithRetry(server, address),
     close,
   };
 };
 
-const listening = (server: Server, { host, port }: Address): Promise<Address> =>
+const startListening = (server: Server, { host, port }: Address): Promise<Address> =>
   new Promise((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => reject(AddressUnavailable.from(error, { host, port })));
     server.listen(port, host, () => {
@@ -86,41 +86,41 @@ const listening = (server: Server, { host, port }: Address): Promise<Address> =>
 /**
  * A process that is being spawned has a copy of every socket, so a port that was just closed can briefly remain in use.
  */
-const listeningAgain = async (server: Server, address: Address, tries = 8): Promise<void> => {
+const listenWithRetry = async (server: Server, address: Address, tries = 8): Promise<void> => {
   try {
-    await listening(server, address);
+    await startListening(server, address);
   } catch (error) {
     if (tries === 1) throw error;
     await sleep(250);
-    await listeningAgain(server, address, tries - 1);
+    await listenWithRetry(server, address, tries - 1);
   }
 };
 
 /**
  * The maximum number of bytes buffered for a connection that has not got through yet. Further data waits in the kernel.
  */
-const maximumHeld = 64 * 1024;
+const maxBufferedBytes = 64 * 1024;
 
-interface Way {
+interface Forwarding {
   readonly gate: Gate;
   readonly connect: () => Socket;
 }
 
 /** Forwards an accepted, paused connection to its target until either end closes. */
-export const carry = (client: Socket, { gate, connect }: Way): void => {
+export const forwardConnection = (client: Socket, { gate, connect }: Forwarding): void => {
   client.on('error', () => client.destroy());
-  if (gate.open()) join(client, connect(), { gate, held: [] });
-  else hold(client, { gate, connect });
+  if (gate.open()) pipeBothWays(client, connect(), { gate, held: [] });
+  else bufferUntilOpen(client, { gate, connect });
 };
 
 /** Waits for the gate to open. In the meantime, the client is only read to detect when it disconnects. */
-const hold = (client: Socket, { gate, connect }: Way): void => {
+const bufferUntilOpen = (client: Socket, { gate, connect }: Forwarding): void => {
   const held: Buffer[] = [];
   let size = 0;
   const keep = (chunk: Buffer): void => {
     held.push(chunk);
     size += chunk.length;
-    if (size >= maximumHeld) client.pause();
+    if (size >= maxBufferedBytes) client.pause();
   };
   const giveUp = (): void => {
     client.destroy();
@@ -130,7 +130,7 @@ const hold = (client: Socket, { gate, connect }: Way): void => {
     stop();
     client.pause();
     client.off('data', keep).off('end', giveUp).off('close', stop);
-    join(client, connect(), { gate, held });
+    pipeBothWays(client, connect(), { gate, held });
   });
   client.on('data', keep).once('end', giveUp).once('close', stop).resume();
 };
@@ -139,36 +139,40 @@ const hold = (client: Socket, { gate, connect }: Way): void => {
  * Pipes data between the two ends of a connection while the gate is open. When one end closes, the other is also
  * closed, but only once the gate is open.
  */
-const join = (client: Socket, target: Socket, { gate, held }: { gate: Gate; held: readonly Buffer[] }): void => {
+const pipeBothWays = (
+  client: Socket,
+  target: Socket,
+  { gate, held }: { gate: Gate; held: readonly Buffer[] },
+): void => {
   for (const chunk of held) target.write(chunk);
   const ends = [
     { from: client, to: target },
     { from: target, to: client },
   ];
-  let dead = false;
-  const run = (): void => {
+  let isClosed = false;
+  const updateFlow = (): void => {
     const open = gate.open();
     for (const { from, to } of ends) {
-      if (open && dead) from.destroy();
+      if (open && isClosed) from.destroy();
       else if (open && !to.writableNeedDrain) from.resume();
       else from.pause();
     }
-    if (open && dead) stop();
+    if (open && isClosed) stop();
   };
-  const stop = gate.onChange(run);
+  const stop = gate.onChange(updateFlow);
   for (const { from, to } of ends) {
     from.on('data', (chunk: Buffer) => {
       if (!to.write(chunk)) from.pause();
     });
     from.on('end', () => to.end());
     from.on('error', () => from.destroy());
-    from.on('drain', run);
+    from.on('drain', updateFlow);
     from.on('close', () => {
-      dead = true;
-      run();
+      isClosed = true;
+      updateFlow();
     });
   }
-  run();
+  updateFlow();
 };
 
 /**
@@ -180,12 +184,12 @@ export class AddressUnavailable extends Error {
   readonly exitStatus = 2;
 
   static from(error: NodeJS.ErrnoException, { host, port }: { host: string; port: number }): Error {
-    const remedy = remedies[error.code ?? ''];
-    return remedy ? new AddressUnavailable(remedy(host, port), { cause: error }) : error;
+    const formatAdvice = adviceByCode[error.code ?? ''];
+    return formatAdvice ? new AddressUnavailable(formatAdvice(host, port), { cause: error }) : error;
   }
 }
 
-const remedies: Readonly<Record<string, (host: string, port: number) => string>> = {
+const adviceByCode: Readonly<Record<string, (host: string, port: number) => string>> = {
   EADDRINUSE: (host, port) =>
     `port ${port} on ${host} is in use: choose another port, or stop the program that is using it`,
   // macOS has only 127.0.0.1 by default; Linux has all of 127.0.0.0/8.

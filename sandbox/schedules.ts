@@ -63,27 +63,28 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
   const cancels = new Set<() => void>();
 
   /** Calls `action` after `waitMs` with the latest version of the schedule, unless it has been removed. */
-  const later = (waitMs: number, { arn }: ScheduleSpec, act: (current: ScheduleSpec) => void): void => {
+  const later = (waitMs: number, { arn }: ScheduleSpec, action: (current: ScheduleSpec) => void): void => {
     // Waits one day at a time, because a Node timer fires immediately if its delay exceeds 25 days.
     const cancel = clock.after(Math.min(waitMs, dayMs), () => {
       cancels.delete(cancel);
       const current = schedules.get(arn);
-      if (current && waitMs > dayMs) later(waitMs - dayMs, current, act);
-      else if (current) act(current);
+      if (current && waitMs > dayMs) later(waitMs - dayMs, current, action);
+      else if (current) action(current);
     });
     cancels.add(cancel);
   };
 
   const invoke = (spec: ScheduleSpec, scheduledAt: number): void => {
     // The history records the failure, as Scheduler's metrics would.
-    if (spec.enabled && !network.isDark(spec.region)) fire(spec, { ...dependencies, scheduledAt }).catch(() => {});
+    if (spec.enabled && !network.isUnreachable(spec.region))
+      fire(spec, { ...dependencies, scheduledAt }).catch(() => {});
   };
 
   const repeat = (spec: ScheduleSpec): void =>
     later(untilDueMs(spec, clock.now()), spec, (current) => {
       repeat(current);
       const scheduledAt = clock.now();
-      later(lateMs(), current, (late) => invoke(late, scheduledAt));
+      later(lateMs(), current, (latest) => invoke(latest, scheduledAt));
     });
 
   const begin = (spec: ScheduleSpec): void => {
@@ -109,7 +110,8 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
     },
     fire: async (name, region) => {
       const spec = [...schedules.values()].find((schedule) => schedule.region === region && schedule.name === name);
-      if (!spec) throw new RangeError(`no schedule named ${name} in ${region}; ${known(schedules.values())}`);
+      if (!spec)
+        throw new RangeError(`no schedule named ${name} in ${region}; ${describeSchedules(schedules.values())}`);
       await fire(spec, { ...dependencies, scheduledAt: clock.now() });
     },
     stop: () => {
@@ -122,7 +124,7 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
 const untilDueMs = ({ everyMs, timesOfDayMs }: ScheduleSpec, now: number): number =>
   timesOfDayMs ? Math.min(...timesOfDayMs.map((time) => dayMs - ((now + dayMs - time) % dayMs))) : everyMs;
 
-const known = (schedules: Iterable<ScheduleSpec>): string =>
+const describeSchedules = (schedules: Iterable<ScheduleSpec>): string =>
   `there are ${[...schedules].map(({ name, region }) => `${name} (${region})`).join(', ') || 'none'}`;
 
 const fire = async (
@@ -132,17 +134,17 @@ const fire = async (
   const { region, name, targetArn, roleArn } = spec;
   const detail = { target: targetArn };
   try {
-    await invoke({ targetArn, roleArn, region, payload: payloadOf(spec, { scheduledAt, account }) });
+    await invoke({ targetArn, roleArn, region, payload: buildPayload(spec, { scheduledAt, account }) });
     history.append({ kind: 'effect', region, name: 'scheduler:Fired', detail: { schedule: name, ...detail } });
   } catch (error) {
-    const refused = { schedule: name, ...detail, error: String(error) };
-    history.append({ kind: 'effect', region, name: 'scheduler:Refused', detail: refused });
+    const failureDetail = { schedule: name, ...detail, error: String(error) };
+    history.append({ kind: 'effect', region, name: 'scheduler:Refused', detail: failureDetail });
     throw error;
   }
 };
 
 /** Substitutes the context attributes in `Input` (EventBridge Scheduler user guide, "Adding context attributes"). */
-const payloadOf = (
+const buildPayload = (
   { input, arn, region }: ScheduleSpec,
   { scheduledAt, account }: { scheduledAt: number; account: string },
 ): string => {

@@ -22,7 +22,7 @@
 
 import { parseJson } from './workflow/dataflow.ts';
 import type { Definition, WorkflowPorts } from './workflow/definition.ts';
-import { EventLog, Progress, Trail } from './workflow/events.ts';
+import { EventChain, EventLog, Progress } from './workflow/events.ts';
 import { ExecutionEnd, StateFailure } from './workflow/failure.ts';
 import { runStates } from './workflow/states.ts';
 
@@ -45,7 +45,7 @@ interface ExecutionSpec {
 }
 
 /** The outcome of an execution. As in DescribeExecution, a timeout has no error or cause. */
-export type Outcome =
+export type ExecutionOutcome =
   | { readonly status: 'SUCCEEDED'; readonly output: string }
   | {
       readonly status: 'FAILED' | 'ABORTED' | 'TIMED_OUT';
@@ -56,12 +56,12 @@ export type Outcome =
 export interface Execution {
   readonly log: EventLog;
   /** Never rejects. */
-  readonly settled: Promise<Outcome>;
+  readonly settled: Promise<ExecutionOutcome>;
   /**
    * Immediately ends the execution as ABORTED. Functions that it invoked keep running. Has no effect if the execution
    * has already ended.
    */
-  readonly abort: (why?: { error?: string | undefined; cause?: string | undefined }) => void;
+  readonly abort: (reason?: { error?: string | undefined; cause?: string | undefined }) => void;
   /**
    * Resumes an unsuccessful execution from the state that did not succeed, with the same input and history and a fresh
    * TimeoutSeconds. The caller must check that a redrive is allowed.
@@ -73,48 +73,48 @@ export interface Execution {
 export const runExecution = (spec: ExecutionSpec, ports: WorkflowPorts): Execution => {
   const log = new EventLog(ports.clock);
   const details = { executionStartedEventDetails: { input: spec.input, roleArn: spec.roleArn } };
-  new Trail(log).add('ExecutionStarted', details);
-  return drive(spec, ports, { log, progress: new Progress(), startedAt: ports.clock.now(), redrives: 0 });
+  new EventChain(log).add('ExecutionStarted', details);
+  return startAttempt(spec, ports, { log, progress: new Progress(), startedAt: ports.clock.now(), redrives: 0 });
 };
 
 /** The state that an execution retains across redrives. */
-interface Kept {
+interface RetainedState {
   readonly log: EventLog;
   readonly progress: Progress;
   readonly startedAt: number;
   readonly redrives: number;
 }
 
-const drive = (spec: ExecutionSpec, ports: WorkflowPorts, kept: Kept): Execution => {
-  const { log } = kept;
-  const trail = new Trail(log, log.events.length);
-  const ending = new AbortController();
+const startAttempt = (spec: ExecutionSpec, ports: WorkflowPorts, retained: RetainedState): Execution => {
+  const { log } = retained;
+  const trail = new EventChain(log, log.events.length);
+  const abortController = new AbortController();
   const seconds = spec.definition.TimeoutSeconds;
   const cancelTimeout =
     seconds === undefined
       ? () => {}
-      : ports.clock.after(seconds * 1_000, () => ending.abort(new ExecutionEnd('TIMED_OUT')));
+      : ports.clock.after(seconds * 1_000, () => abortController.abort(new ExecutionEnd('TIMED_OUT')));
 
-  const settled = finish(spec, { ...ports, ...kept, trail, signal: ending.signal });
+  const settled = runToCompletion(spec, { ...ports, ...retained, trail, signal: abortController.signal });
   return {
     log,
     settled: settled.finally(cancelTimeout),
-    abort: (why) => ending.abort(new ExecutionEnd('ABORTED', why)),
+    abort: (reason) => abortController.abort(new ExecutionEnd('ABORTED', reason)),
     redrive: () => {
-      const redrives = kept.redrives + 1;
-      const last = new Trail(log, log.events.length);
-      last.add('ExecutionRedriven', { executionRedrivenEventDetails: { redriveCount: redrives } });
-      return drive(spec, ports, { ...kept, redrives });
+      const redrives = retained.redrives + 1;
+      const redriveTrail = new EventChain(log, log.events.length);
+      redriveTrail.add('ExecutionRedriven', { executionRedrivenEventDetails: { redriveCount: redrives } });
+      return startAttempt(spec, ports, { ...retained, redrives });
     },
   };
 };
 
-interface Run extends WorkflowPorts, Kept {
-  readonly trail: Trail;
+interface Run extends WorkflowPorts, RetainedState {
+  readonly trail: EventChain;
   readonly signal: AbortSignal;
 }
 
-const finish = async (spec: ExecutionSpec, run: Run): Promise<Outcome> => {
+const runToCompletion = async (spec: ExecutionSpec, run: Run): Promise<ExecutionOutcome> => {
   const context = {
     Execution: {
       Id: spec.execution.arn,
@@ -147,11 +147,11 @@ const finish = async (spec: ExecutionSpec, run: Run): Promise<Outcome> => {
     run.trail.add('ExecutionSucceeded', { executionSucceededEventDetails: { output } });
     return { status: 'SUCCEEDED', output };
   } catch (reason) {
-    return ended(reason, new Trail(run.log, run.log.events.length));
+    return toFailureOutcome(reason, new EventChain(run.log, run.log.events.length));
   }
 };
 
-const ended = (reason: unknown, trail: Trail): Outcome => {
+const toFailureOutcome = (reason: unknown, trail: EventChain): ExecutionOutcome => {
   if (reason instanceof StateFailure) {
     const details = { error: reason.error, cause: reason.text };
     trail.add('ExecutionFailed', { executionFailedEventDetails: details });

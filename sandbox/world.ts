@@ -1,30 +1,30 @@
-import { cacheAccessPath, playedPath } from '../cli/aws/sandbox.ts';
+import { cacheAccessPath, simulatedConfigPath } from '../cli/aws/sandbox.ts';
 import { configurationHash } from '../functions/contract/deployed-settings.ts';
-import { namesIn } from '../functions/contract/deployment.ts';
+import { deploymentNames } from '../functions/contract/deployment.ts';
 import { names } from '../functions/contract/names.ts';
-import { createFront, type Listening } from './aws/front.ts';
+import { createFront, type FrontServer } from './aws/front.ts';
 import type { ClusterRef } from './aws/services/elasticache.ts';
 import { AdjustableClock } from './clock.ts';
-import { deployAssembly, Trusts } from './cloudformation.ts';
+import { deployAssembly, TrustPolicies } from './cloudformation.ts';
 import { type Dns, startDns } from './dns.ts';
 import { FaultPlan } from './faults.ts';
 import { History } from './history.ts';
 import { Network } from './network.ts';
-import { cacheAccessOf } from './world/cache-access.ts';
-import { type Base, connectServices, orchestratorOf } from './world/connect-services.ts';
-import { plannedCaches, plannedDatastores, populate, regionsOf } from './world/datastores.ts';
-import { cacheOf, loginByUserGroup } from './world/logins.ts';
+import { assembleWorld } from './world/assemble-world.ts';
+import { getSandboxCacheAccess } from './world/cache-access.ts';
+import { connectServices, createOrchestratorControl, type WorldDependencies } from './world/connect-services.ts';
+import { findBackupCacheName, getUserGroupCredentials } from './world/credentials.ts';
+import { listWorldRegions, plannedCaches, plannedDatastores, populate } from './world/datastores.ts';
 import { Cleanup, SandboxError, seededRandom, type WorldOptions } from './world/options.ts';
-import { startWorldRedis, type WorldRedis } from './world/redis-of-world.ts';
-import { servicesOf } from './world/services.ts';
+import { startWorldRedis, type WorldRedis } from './world/redis-servers.ts';
+import { listFrontServices } from './world/services.ts';
 import type { World } from './world/world.ts';
-import { worldOf } from './world/world-of.ts';
 
 export { freshAssembly } from './world/assembly.ts';
-export { assemblyOf } from './world/assembly-of.ts';
+export { getCloudAssembly } from './world/cloud-assembly.ts';
 export { clientErrors } from './world/datastores.ts';
 export { noWorldDelays, SandboxError, type WorldDelays, type WorldOptions } from './world/options.ts';
-export type { DatastoreServers } from './world/redis-of-world.ts';
+export type { DatastoreServers } from './world/redis-servers.ts';
 export type { World } from './world/world.ts';
 
 /**
@@ -47,12 +47,12 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   const { account } = config;
   const clock = new AdjustableClock();
   const history = new History(clock);
-  const regions = regionsOf(config);
+  const regions = listWorldRegions(config);
   const network = new Network(regions, history);
   const random = seededRandom(options.seed ?? 1);
   const base = { options, config, account, clock, history, network, random, datastores: plannedDatastores(config) };
 
-  const redis = options.redis ?? (await redisOf({ ...base, cleanup }));
+  const redis = options.redis ?? (await startRedisServers({ ...base, cleanup }));
   const listening: { endpoint?: string } = {};
   const connected = connectServices({ ...base, redis, endpoint: () => listening.endpoint ?? '' });
   cleanup.add(() => connected.lambda.stop());
@@ -66,39 +66,41 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   const { authorize } = services.iam;
   const front = createFront({
     ...base,
-    services: servicesOf(services),
+    services: listFrontServices(services),
     authorize,
     credentials: connected.credentials.byAccessKey,
     faults: new FaultPlan(random, clock.now),
     stateMachineOf: services.states.stateMachineOf,
   });
   const documents = new Map<string, unknown>([
-    [playedPath, { config, written: options.written ?? configurationHash(config) }],
+    [simulatedConfigPath, { config, written: options.written ?? configurationHash(config) }],
   ]);
-  const http = await onPort(options.port ?? 0, '--port', (port) =>
+  const http = await listenOnPort(options.port ?? 0, '--port', (port) =>
     front.listen({ host: '127.0.0.1', port, documents }),
   );
   listening.endpoint = http.url;
   cleanup.add(() => http.close());
-  const dns = await onPort(options.dnsPort ?? 0, '--dns-port', (port) => startDns({ ...connected.dns, port, history }));
+  const dns = await listenOnPort(options.dnsPort ?? 0, '--dns-port', (port) =>
+    startDns({ ...connected.dns, port, history }),
+  );
   cleanup.add(() => dns.close());
-  for (const [name, servers] of redis.of) documents.set(cacheAccessPath(name), cacheAccessOf(servers, dns));
+  for (const [name, servers] of redis.of) documents.set(cacheAccessPath(name), getSandboxCacheAccess(servers, dns));
 
   await populate(services, { ...base, redis });
   const { lambda } = connected;
-  const targets = { ...services, lambda, trusts: new Trusts(), policies: new Map<string, unknown>() };
+  const targets = { ...services, lambda, trusts: new TrustPolicies(), policies: new Map<string, unknown>() };
   const assembly = options.assembly ?? 'cdk.out';
   options.onStep?.('Deploying to the simulated AWS');
   const stacks = await deployAssembly(assembly, targets);
-  const orchestrator = orchestratorOf({ assembly, targets, stacks, services, lambda, account });
+  const orchestrator = createOrchestratorControl({ assembly, targets, stacks, services, lambda, account });
   services.cloudwatch.start();
-  const backup = `:${namesIn(config).machine(names.backup)}`;
+  const backup = `:${deploymentNames(config).machine(names.backup)}`;
   // A scheduled backup would keep its cluster busy for as long as it does in AWS, which would delay the caller's
   // backup.
   services.schedules.start(({ targetArn, everyMs }) =>
     options.makesFirstBackups && targetArn.endsWith(backup) ? everyMs : 0,
   );
-  return worldOf({
+  return assembleWorld({
     ...base,
     regions,
     endpoint: http.url,
@@ -112,16 +114,16 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   });
 };
 
-const redisOf = async ({
+const startRedisServers = async ({
   options,
   config,
   network,
   datastores: global,
   cleanup,
-}: Base & { cleanup: Cleanup }): Promise<WorldRedis> => {
+}: WorldDependencies & { cleanup: Cleanup }): Promise<WorldRedis> => {
   const onStarted = (servers: { stop: () => Promise<void> }) => cleanup.add(() => servers.stop());
   const datastores = [...global, ...plannedCaches(config)];
-  const loginOfUsers = (cluster: ClusterRef) => loginByUserGroup(config, cluster);
+  const userGroupCredentials = (cluster: ClusterRef) => getUserGroupCredentials(config, cluster);
   const { redisPort: port = 0, onStep } = options;
   return await startWorldRedis({
     datastores,
@@ -129,12 +131,12 @@ const redisOf = async ({
     port,
     onStep,
     onStarted,
-    loginOfUsers,
-    cacheOf: (cluster) => cacheOf(config, cluster),
+    userGroupCredentials,
+    cacheOf: (cluster) => findBackupCacheName(config, cluster),
   });
 };
 
-const onPort = async <T extends Listening | Dns>(
+const listenOnPort = async <T extends FrontServer | Dns>(
   port: number,
   flag: string,
   listen: (port: number) => Promise<T>,

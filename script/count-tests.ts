@@ -27,7 +27,7 @@ const readResults = (file: string): Results | undefined => {
 };
 
 /** Lists the skipped tests and the failed files. */
-const summaryOf = ({ testResults }: Results): string[] => {
+const summarise = ({ testResults }: Results): string[] => {
   const skipped = testResults.flatMap(({ assertionResults }) =>
     assertionResults.flatMap(({ fullName, status }) => (status === 'pending' ? [fullName] : [])),
   );
@@ -44,7 +44,7 @@ const results = readResults(file);
 if (results) {
   const failed = results.numFailedTests + results.numRuntimeErrorTestSuites;
   const skipped = results.numPendingTests + results.numTodoTests;
-  for (const line of summaryOf(results)) console.log(line);
+  for (const line of summarise(results)) console.log(line);
   if (note) console.log(note);
   console.log(`tests: ${results.numPassedTests} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (failed > 0) process.exitCode = 1;

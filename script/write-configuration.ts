@@ -28,7 +28,7 @@ export const pageFile = path.join(import.meta.dirname, '../docs/configuration.md
 const declarations = readFileSync(path.join(import.meta.dirname, '../functions/contract/config-input.ts'), 'utf8');
 
 /** Returns the top-level settings with their children. Throws if a setting in the schemas has no comment. */
-export const settings = (): readonly Setting[] => settingsOf('ConfigInput', z.toJSONSchema(Config, { io: 'input' }));
+export const settings = (): readonly Setting[] => listSettings('ConfigInput', z.toJSONSchema(Config, { io: 'input' }));
 
 /** Returns a setting and all its descendants. */
 export const withChildren = (setting: Setting): readonly Setting[] => [
@@ -46,13 +46,13 @@ export const rewritten = (page: string): string => {
   const unique = [...new Map(all.map((setting) => [`${setting.owner}.${setting.name}`, setting])).values()];
   const sections = [...page.matchAll(/^## (.+)\n(?:(?!## ).*\n)*?<!-- settings of (\w+) -->/gm)];
   const headings = new Map(sections.map(([, heading = '', type = '']) => [type, heading]));
-  const tableOf = (type: string): string =>
+  const buildTable = (type: string): string =>
     ['| setting | type | default | meaning |', '|---|---|---|---|']
-      .concat(unique.filter(({ owner }) => owner === type).flatMap((setting) => rowsOf(setting, headings)))
+      .concat(unique.filter(({ owner }) => owner === type).flatMap((setting) => buildRows(setting, headings)))
       .join('\n');
   return page
-    .replace(/(<!-- settings of (\w+) -->\n)(?:\|.*\n)*/g, (_, marker, type) => `${marker}${tableOf(type)}\n`)
-    .replace(/(<!-- patterns -->\n)```.*?```/s, (_, marker) => `${marker}\`\`\`\n${patternsOf(unique)}\n\`\`\``);
+    .replace(/(<!-- settings of (\w+) -->\n)(?:\|.*\n)*/g, (_, marker, type) => `${marker}${buildTable(type)}\n`)
+    .replace(/(<!-- patterns -->\n)```.*?```/s, (_, marker) => `${marker}\`\`\`\n${formatPatterns(unique)}\n\`\`\``);
 };
 
 /** Formats a value as users would write it in TypeScript. */
@@ -62,7 +62,7 @@ export const literal = (value: unknown): string =>
     .replace(/^\{(.+)\}$/, '{ $1 }')
     .replaceAll('"', "'");
 
-const settingsOf = (owner: string, { properties = {}, required = [] }: Schema): readonly Setting[] => {
+const listSettings = (owner: string, { properties = {}, required = [] }: Schema): readonly Setting[] => {
   const [, body = ''] = new RegExp(`type ${owner} = \\{$(.*?)^\\};`, 'ms').exec(declarations) ?? [];
   const members = [...body.matchAll(/\/\*\*(.*?)\*\/\s*(\w+)\??: (.*?);/gs)];
   return Object.entries(properties).map(([name, property]) => {
@@ -72,55 +72,55 @@ const settingsOf = (owner: string, { properties = {}, required = [] }: Schema): 
       .replace(/\s*\n\s*\*?\s*/g, ' ')
       .trim()
       .split(' @default ');
-    const schema = schemaOf(property);
+    const schema = toSchema(property);
     const types = type.match(/\w+Input/g) ?? [];
-    const children = partsOf(schema)
+    const children = listSubschemas(schema)
       .filter((part) => part.properties)
-      .flatMap((part, index) => settingsOf(types[index] ?? `a dedicated type for ${name}`, part));
+      .flatMap((part, index) => listSettings(types[index] ?? `a dedicated type for ${name}`, part));
     return { name, owner, schema, isRequired: required.includes(name), sentences, statedDefault, children };
   });
 };
 
-const schemaOf = (part: unknown): Schema => (typeof part === 'object' ? { ...part } : {});
+const toSchema = (part: unknown): Schema => (typeof part === 'object' ? { ...part } : {});
 
 /** Lists a schema and its alternatives, items, keys and values, but not an object's properties. */
-const partsOf = (schema: Schema): readonly Schema[] => [
+const listSubschemas = (schema: Schema): readonly Schema[] => [
   schema,
   ...[...(schema.anyOf ?? []), schema.items, schema.propertyNames, schema.additionalProperties]
     .filter((part) => typeof part === 'object')
-    .flatMap((part) => partsOf(schemaOf(part))),
+    .flatMap((part) => listSubschemas(toSchema(part))),
 ];
 
 /** Builds a setting's row, followed by its children's rows unless their type has its own section. */
-const rowsOf = (setting: Setting, headings: ReadonlyMap<string, string>, prefix = ''): readonly string[] => {
+const buildRows = (setting: Setting, headings: ReadonlyMap<string, string>, prefix = ''): readonly string[] => {
   const { name, schema, sentences, children } = setting;
   const heading = headings.get(children[0]?.owner ?? '');
   const object = heading ? `[object](#${heading.toLowerCase().replaceAll(' ', '-')})` : 'object';
-  const type = [schema.enum ? '' : typeOf(schema, object), rangeOf(setting)].filter(Boolean).join(', ');
-  const cells = [`\`${prefix}${name}\``, type, defaultOf(setting), sentences];
-  const below = heading ? [] : children.flatMap((child) => rowsOf(child, headings, `${prefix}${name}.`));
+  const type = [schema.enum ? '' : formatType(schema, object), formatRange(setting)].filter(Boolean).join(', ');
+  const cells = [`\`${prefix}${name}\``, type, formatDefault(setting), sentences];
+  const below = heading ? [] : children.flatMap((child) => buildRows(child, headings, `${prefix}${name}.`));
   return [`| ${cells.join(' | ')} |`, ...below];
 };
 
-const typeOf = (schema: Schema, object: string): string => {
-  if (schema.anyOf) return [...new Set(schema.anyOf.map((each) => typeOf(schemaOf(each), object)))].join(' or ');
+const formatType = (schema: Schema, object: string): string => {
+  if (schema.anyOf) return [...new Set(schema.anyOf.map((each) => formatType(toSchema(each), object)))].join(' or ');
   if (schema.const !== undefined) return `\`${literal(schema.const)}\``;
-  if (schema.items) return `${typeOf(schemaOf(schema.items), object)} list`;
+  if (schema.items) return `${formatType(toSchema(schema.items), object)} list`;
   if (schema.propertyNames)
-    return `${typeOf(schemaOf(schema.additionalProperties), object)} by ${isRegion(schema.propertyNames) ? 'Region' : 'name'}`;
+    return `${formatType(toSchema(schema.additionalProperties), object)} by ${isRegion(schema.propertyNames) ? 'Region' : 'name'}`;
   if (isRegion(schema)) return 'Region';
   return schema.properties ? object : String(schema.type);
 };
 
-const isRegion = (part: unknown): boolean => schemaOf(part).pattern === z.toJSONSchema(Region).pattern;
+const isRegion = (part: unknown): boolean => toSchema(part).pattern === z.toJSONSchema(Region).pattern;
 
-const defaultOf = ({ schema, isRequired, statedDefault }: Setting): string => {
+const formatDefault = ({ schema, isRequired, statedDefault }: Setting): string => {
   if (isRequired) return 'required';
   const isLiteral = schema.default !== undefined || schema.type === 'boolean' || schema.enum?.includes(false);
   return isLiteral ? `\`${statedDefault}\`` : (statedDefault ?? 'none');
 };
 
-const rangeOf = ({ name, schema }: Setting): string => {
+const formatRange = ({ name, schema }: Setting): string => {
   // The minimum for `lossLimit` depends on the profile, so it is not in the setting's own schema.
   const { economy, fast } = minLossLimitSeconds;
   if (name === 'lossLimit') return `${economy} to ${schema.maximum}; from ${fast} with \`'fast'\``;
@@ -130,7 +130,7 @@ const rangeOf = ({ name, schema }: Setting): string => {
     ...between([schema.minimum, schema.maximum], ''),
     ...between([schema.minLength, schema.maxLength], ' characters'),
     ...between([schema.minItems, schema.maxItems], ' items'),
-    ...between([undefined, schemaOf(schema.propertyNames).maxLength], ' characters in a name'),
+    ...between([undefined, toSchema(schema.propertyNames).maxLength], ' characters in a name'),
   ].join(', ');
 };
 
@@ -141,12 +141,12 @@ const between = ([min, max]: readonly [number | undefined, number | undefined], 
 };
 
 /** Lists each regular expression once, after the settings that must match it. */
-const patternsOf = (all: readonly Setting[]): string => {
+const formatPatterns = (all: readonly Setting[]): string => {
   const uses = all.flatMap(({ name, schema }) =>
-    partsOf(schema).flatMap(({ pattern, format }) => {
+    listSubschemas(schema).flatMap(({ pattern, format }) => {
       if (pattern === undefined || format === 'email') return [];
       if (isRegion({ pattern })) return [{ pattern, use: 'a Region' }];
-      return [{ pattern, use: pattern === schemaOf(schema.propertyNames).pattern ? `a name under ${name}` : name }];
+      return [{ pattern, use: pattern === toSchema(schema.propertyNames).pattern ? `a name under ${name}` : name }];
     }),
   );
   return [...Map.groupBy(uses, ({ pattern }) => pattern)]

@@ -12,15 +12,15 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { terminal } from '../cli/terminal.ts';
-import { type Line, rendered } from '../cli/text.ts';
+import { type Line, renderLine } from '../cli/text.ts';
 import { realClock } from '../sandbox/clock.ts';
 import { runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { onSignals } from '../sandbox/commands/on-signals.ts';
-import { playedConfig } from '../sandbox/commands/played-config.ts';
+import { loadSimulatedConfig } from '../sandbox/commands/simulated-config.ts';
 import { readFlags } from '../sandbox/drill/flags.ts';
+import { screenFor } from '../sandbox/drill/progress.ts';
 import { runDrill } from '../sandbox/drill/run.ts';
-import { screenFor } from '../sandbox/drill/show.ts';
-import { summaryOf } from '../sandbox/drill/summary.ts';
+import { formatDrillSummary } from '../sandbox/drill/summary.ts';
 import type { World } from '../sandbox/world.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -39,11 +39,11 @@ const findBrowser = (): string => {
   return found;
 };
 
-const picture = { width: 1000, height: 900 };
+const screenshotSize = { width: 1000, height: 900 };
 
 /** Takes a screenshot of the top of the report, fading out at the bottom. */
-const photograph = async (browser: string, html: string): Promise<void> => {
-  const { width, height } = picture;
+const takeScreenshot = async (browser: string, html: string): Promise<void> => {
+  const { width, height } = screenshotSize;
   const folder = mkdtempSync(join(tmpdir(), 'gdf-readme-'));
   const [page, shot] = [join(folder, 'report.html'), join(folder, 'report.webp')];
   const fade = `<style>body{font-family:Inter,system-ui;height:${height}px;overflow:hidden;mask:linear-gradient(#000 92%,#0000)}</style>`;
@@ -68,20 +68,20 @@ const photograph = async (browser: string, html: string): Promise<void> => {
 };
 
 /** The summary lines that make sense to a reader who is new to this project. */
-const shown =
+const excerptLines =
   /is cut off$|ElastiCache to promote|s {2}\S+ accepts writes$|proxy resumes writing$|recovers$|replicates from the new primary$|^A client with|^The client behind the proxy could/;
 
 const withExcerpt = (readme: string, summary: readonly Line[]): string => {
   const block = /(?<=<!-- node script\/write-readme.ts -->\n```text\n).*?(?=\n```)/s;
   if (!block.test(readme)) throw new UsageError('README.md has no block for the drill');
-  const lines = summary.map((line) => rendered(line, false)).filter((line) => shown.test(line));
+  const lines = summary.map((line) => renderLine(line, false)).filter((line) => excerptLines.test(line));
   return readme.replace(block, () => lines.join('\n'));
 };
 
 await runProgram('script/write-readme.ts', async () => {
   const browser = findBrowser();
   const flags = { ...readFlags(process.argv.slice(2)), proxy: true as const };
-  const config = await playedConfig(flags);
+  const config = await loadSimulatedConfig(flags);
   let world: World | undefined;
   const off = onSignals(async () => world?.stop());
   try {
@@ -95,14 +95,14 @@ await runProgram('script/write-readme.ts', async () => {
       now: realClock.now,
       onWorld,
     });
-    terminal.print(...summaryOf(report));
+    terminal.print(...formatDrillSummary(report));
     if (html === undefined || !report.held) {
       console.error('The drill failed, so README.md was not changed.');
       return 1;
     }
     const file = join(root, 'README.md');
-    const readme = withExcerpt(readFileSync(file, 'utf8'), summaryOf(report));
-    await photograph(browser, html);
+    const readme = withExcerpt(readFileSync(file, 'utf8'), formatDrillSummary(report));
+    await takeScreenshot(browser, html);
     writeFileSync(file, readme);
     console.log('Wrote README.md and docs/report.webp.');
     return 0;

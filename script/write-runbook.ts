@@ -1,15 +1,26 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { sectionsOf } from '../cli/explain/manual.ts';
-import { type Advice, anchorOf, print } from '../functions/contract/advice.ts';
+import { parseManualSections } from '../cli/explain/manual.ts';
+import { type Advice, print, toAnchor } from '../functions/contract/advice.ts';
 import { unnamedDeployment } from '../functions/contract/deployment.ts';
 import * as errors from '../functions/contract/errors.ts';
 import { guards } from '../functions/contract/request.ts';
 import { appliesTo, guardTable } from '../functions/decision/guards.ts';
 import { differences, findings, restoreFindings } from '../functions/problems/catalogue.ts';
-import { delayOf, isProblemName, type Problem, rowOf, sectionOf, wakes } from '../functions/problems/problem.ts';
+import {
+  getPagingDelay,
+  getProblemDefinition,
+  getRunbookHeading,
+  isProblemName,
+  opensIncident,
+  type Problem,
+} from '../functions/problems/problem.ts';
 import { minuteMs } from '../functions/shared/time.ts';
-import { ofBackupAge, ofDatastore, ofOperation } from '../infra/constructs/alarms/descriptions.ts';
+import {
+  backupAgeAlarmAdvice,
+  datastoreAlarmAdvice,
+  operationalAlarmAdvice,
+} from '../infra/constructs/alarms/descriptions.ts';
 
 /*
  * `node script/write-runbook.ts` writes the generated parts of docs/runbook.md: the paragraphs after `<!--index-->` and
@@ -30,12 +41,12 @@ export const pageFile = path.join(import.meta.dirname, '../docs/runbook.md');
 export const rewritten = (page: string): string =>
   page
     .split(/^(?=##+ )/m)
-    .map(rewrittenSection)
+    .map(rewriteSection)
     .join('')
-    .replace(/(?<=<!--index-->\n\n).*?(?=\n\n)/s, () => indexOf(page))
-    .replace(/(?<=<!--wakes-->\n\n).*?(?=\n\n)/s, wakesTable);
+    .replace(/(?<=<!--index-->\n\n).*?(?=\n\n)/s, () => buildIndex(page))
+    .replace(/(?<=<!--wakes-->\n\n).*?(?=\n\n)/s, buildIncidentTable);
 
-const rewrittenSection = (section: string): string => {
+const rewriteSection = (section: string): string => {
   const [, name] = /^### (.+)/.exec(section) ?? [];
   if (name === undefined) return section;
   if (writers.guard(name) !== undefined && !section.includes('<!--guard-->'))
@@ -49,9 +60,9 @@ const rewrittenSection = (section: string): string => {
 
 /** Each alarm's description, using the names from the runbook's examples. */
 export const alarms: Readonly<Record<string, Advice>> = {
-  ...ofDatastore('`sessions`'),
-  'backup-age': ofBackupAge('`catalog`', '`every`'),
-  ...ofOperation,
+  ...datastoreAlarmAdvice('`sessions`'),
+  'backup-age': backupAgeAlarmAdvice('`catalog`', '`every`'),
+  ...operationalAlarmAdvice,
 };
 
 /** The chapter on alarms explains once that they cannot tell who can write, and which command can. */
@@ -59,25 +70,27 @@ const sameForAllAlarms = /Unknown whether clients (of \S+ )?can write\.| (?:To s
 
 const errorSource = readFileSync(path.join(import.meta.dirname, '../functions/contract/errors.ts'), 'utf8');
 
-const whatOf = (name: string): string | undefined => {
+const describeSubject = (name: string): string | undefined => {
   if (isProblemName(name))
-    return inMarkdown(`${rowOf({ reason: name }).summary}.`).replace(/^[a-z]/, (first) => first.toUpperCase());
+    return toMarkdown(`${getProblemDefinition({ reason: name }).summary}.`).replace(/^[a-z]/, (first) =>
+      first.toUpperCase(),
+    );
   const alarm = alarms[name];
-  if (alarm) return inMarkdown(print(unnamedDeployment, alarm).replace(sameForAllAlarms, '').trim());
+  if (alarm) return toMarkdown(print(unnamedDeployment, alarm).replace(sameForAllAlarms, '').trim());
   const [, comment] = new RegExp(`/\\*\\*((?:(?!\\*/).)*)\\*/\\nexport class ${name} `, 's').exec(errorSource) ?? [];
-  return comment && inMarkdown(comment.replace(/\s*\n \*/g, '').trim());
+  return comment && toMarkdown(comment.replace(/\s*\n \*/g, '').trim());
 };
 
-const todoOf = (name: string): string | undefined => {
+const describeAction = (name: string): string | undefined => {
   const error = Object.values(errors)
     .map((Failure) => new Failure(''))
     .find((each) => each.name === name);
-  const todo = isProblemName(name) ? rowOf({ reason: name }).todo : error?.remedy;
-  return todo && `**Do:** ${inMarkdown(todo)}`;
+  const todo = isProblemName(name) ? getProblemDefinition({ reason: name }).todo : error?.remedy;
+  return todo && `**Do:** ${toMarkdown(todo)}`;
 };
 
 /** The switchover guards all behave the same way, so the chapter on holds covers them. */
-const guardOf = (name: string): string | undefined => {
+const describeGuard = (name: string): string | undefined => {
   const guard = guards.find((each) => each === name);
   if (guard === undefined) return undefined;
   const { otherwise, losesData } = guardTable[guard];
@@ -95,7 +108,7 @@ const consequences = {
   'ask where the policy asks people': ['Under `approve`, an automatic run requests approval.'],
 } as const;
 
-const writers = { what: whatOf, do: todoOf, guard: guardOf };
+const writers = { what: describeSubject, do: describeAction, guard: describeGuard };
 
 /** Names of functions, states, settings and files. Pages are plain text, so they have no backticks around these. */
 const code =
@@ -103,22 +116,22 @@ const code =
 const alarmName = new RegExp(`\\b(?:${Object.keys(alarms).join('|')})\\b`, 'g');
 
 /** Adapts a page's text for the runbook. Details that are "below" in a page are not below in the runbook. */
-const inMarkdown = (text: Advice): string =>
+const toMarkdown = (text: Advice): string =>
   print(unnamedDeployment, text)
     .replace(/\b(named|cause) below/g, '$1 in the page')
     .split('`')
     .map((piece, at) => (at % 2 === 0 ? piece.replace(code, '`$&`').replace(alarmName, linkTo) : piece))
     .join('`');
 
-const linkTo = (name: string): string => `[${name}](#${anchorOf(name)})`;
+const linkTo = (name: string): string => `[${name}](#${toAnchor(name)})`;
 
 /** Readers do not know which chapter a name from a page belongs to, so these chapters share one index. */
 const chapters = ['Holds', 'Differences', 'Findings', 'Restore findings', 'Failures'];
 const letters = ['A-C', 'D-M', 'N-O', 'P-Q', 'R', 'S', 'T-Z'];
 
-const indexOf = (page: string): string => {
+const buildIndex = (page: string): string => {
   const namesUnder = (wanted: readonly string[]): readonly string[] =>
-    sectionsOf(page)
+    parseManualSections(page)
       .flatMap(({ heading, under = '' }) => (wanted.includes(under) && !heading.includes(' ') ? heading : []))
       .toSorted((a, b) => a.localeCompare(b, 'en'));
   const names = namesUnder(chapters);
@@ -129,18 +142,18 @@ const indexOf = (page: string): string => {
 };
 
 /** Tabulates every problem by how long it must last before it is paged, and by whether the page opens an incident. */
-const wakesTable = (): string => {
+const buildIncidentTable = (): string => {
   const problems = Object.keys({ ...differences, ...findings, ...restoreFindings })
     .filter(isProblemName)
-    .filter((reason) => sectionOf(reason) === reason)
+    .filter((reason) => getRunbookHeading(reason) === reason)
     .toSorted()
     .map((reason) => ({ reason, detail: '' }));
   const cell = (members: readonly Problem[]): string => members.map(({ reason }) => linkTo(reason)).join(', ');
-  const rows = [...Map.groupBy(problems, (problem) => delayOf(problem))]
+  const rows = [...Map.groupBy(problems, (problem) => getPagingDelay(problem))]
     .toSorted(([a], [b]) => a - b)
     .map(([ms, members]) => {
-      const waking = members.filter((problem) => Number.isFinite(ms) && wakes(problem));
-      return `| ${delayText(ms)} | ${cell(waking)} | ${cell(members.filter((each) => !waking.includes(each)))} |`;
+      const urgent = members.filter((problem) => Number.isFinite(ms) && opensIncident(problem));
+      return `| ${delayText(ms)} | ${cell(urgent)} | ${cell(members.filter((each) => !urgent.includes(each)))} |`;
     });
   return ['| paged | opens an incident | does not open an incident |', '|---|---|---|', ...rows].join('\n');
 };

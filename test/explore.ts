@@ -6,9 +6,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
 import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/command-line.ts';
-import { courseOf, type Explored, judged } from './explore/explore.ts';
+import { formatTimeline, runAndJudge, type SeedResult } from './explore/explore.ts';
 import { configIn, shapes, slowShapes, type World } from './explore/play.ts';
-import { chaptersOf, type Sequence, sequenceOf } from './explore/sequence.ts';
+import { chaptersOf, generateSequence, type Sequence } from './explore/sequence.ts';
 import { summaryOf } from './explore/summary.ts';
 import type { Share } from './explore/worker.ts';
 import { inProcesses } from './simulation/campaign/processes.ts';
@@ -64,7 +64,7 @@ await runProgram('explore', async () => {
   const seed = number('seed', 0, Math.floor(Math.random() * 1e9));
   const world = { ...setting, shape: chosen[values.replay ? seed % chosen.length : 0] ?? 'default' };
   if (values.sequence !== undefined) return replay(sequenceIn(values.sequence), world);
-  if (values.replay) return replay(sequenceOf(seed, configIn(world)), world);
+  if (values.replay) return replay(generateSequence(seed, configIn(world)), world);
 
   const runs = number('runs', 1, 100);
   const jobs = Math.min(runs, number('jobs', 1, availableParallelism()));
@@ -72,8 +72,8 @@ await runProgram('explore', async () => {
   const how = { ...setting, shapes: chosen, until, shrinks: number('shrinks', 0, 20) };
   const shares = batchesOf({ ...how, seeds: seedsOf(how, { first: seed, runs, acts: values.with }) }, jobs);
   console.log(`seed ${seed}, ${runs} sequences on ${jobs} jobs`);
-  const played: Explored[] = [];
-  await inProcesses<Explored>(new URL('./explore/worker.ts', import.meta.url), shares, {
+  const played: SeedResult[] = [];
+  await inProcesses<SeedResult>(new URL('./explore/worker.ts', import.meta.url), shares, {
     jobs,
     onResult: (explored) => {
       const news = explored.found.filter(
@@ -109,7 +109,7 @@ function seedsOf(how: Omit<Share, 'seeds'>, { first, runs, acts }: { first: numb
   for (let seed = first; seeds.length < runs; seed++) {
     if (seed - first > 1000 * (seeds.length + 1)) throw new UsageError(`--with: hardly any act matches '${acts}'`);
     const config = configs[seed % configs.length];
-    const steps = config ? chaptersOf(sequenceOf(seed, config)).flatMap((chapter) => chapter.steps) : [];
+    const steps = config ? chaptersOf(generateSequence(seed, config)).flatMap((chapter) => chapter.steps) : [];
     if (steps.some(({ act }) => act.match(acts))) seeds.push(seed);
   }
   return seeds;
@@ -145,8 +145,8 @@ function sequenceIn(given: string): Sequence {
 }
 
 async function replay(sequence: Sequence, world: World): Promise<number> {
-  const { findings, limited, stories } = await judged(sequence, world);
-  say(courseOf(stories, { whole: true }).join('\n'));
+  const { findings, limited, stories } = await runAndJudge(sequence, world);
+  say(formatTimeline(stories, { whole: true }).join('\n'));
   for (const { limit, text: why } of limited) say(`○ stated limit: ${limit}: ${why}`);
   for (const { kind, text: why } of findings) say(`✗ ${kind}: ${why}`);
   return findings.length === 0 ? 0 : 1;

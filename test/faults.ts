@@ -8,7 +8,7 @@ import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/
 import { type Cell, describeCell } from './faults/cell.ts';
 import { cellsOf } from './faults/plan.ts';
 import type { CellResult } from './faults/play-cell.ts';
-import { dealt, partOf, sampleOf } from './faults/sample.ts';
+import { dealCards, partOf, sampleOf } from './faults/sample.ts';
 import { askedOf, metOf, tableOf } from './faults/table.ts';
 import { inProcesses } from './simulation/campaign/processes.ts';
 
@@ -17,7 +17,7 @@ const REPORT = 'faults-report.json';
  * The maximum number of cells per process. Starting a process costs as much as a dozen cells, but a long-running
  * process slows down.
  */
-const MOST_OF_A_PROCESS = 1000;
+const MAX_CELLS_PER_PROCESS = 1000;
 
 const help = `npm run faults -- [--part K/N] [--sample N] [--seed S] [--jobs J] [--cell TEXT] [--list]
 
@@ -74,7 +74,7 @@ async function play(cells: readonly Cell[], { seed, jobs }: { seed: number; jobs
     if (results.length % 500 === 0) console.log(`${results.length} of ${cells.length} cells`);
   };
   // `dealCards` gives all shares a similar duration, so that no job waits for the last one.
-  const shares = dealt(cells, jobs * Math.ceil(cells.length / jobs / MOST_OF_A_PROCESS)).filter(
+  const shares = dealCards(cells, jobs * Math.ceil(cells.length / jobs / MAX_CELLS_PER_PROCESS)).filter(
     ({ length }) => length > 0,
   );
   const worker = new URL('./faults/worker.ts', import.meta.url);

@@ -6,14 +6,14 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/command-line.ts';
-import { generators, waysIn } from './properties/ways-in.ts';
+import { fuzzEntryPoints, generators } from './properties/entry-points.ts';
 
 const help = `npm run fuzz: bad input through every way in. Nothing may be changed by it, nothing leak, nothing break.
 
   --inputs N        how many, over all ways in                     (100000)
   --seed S          of everything that is drawn by lot             (a fresh one, printed)
-  --ingress NAME    only this way in: ${Object.keys(waysIn).slice(0, 6).join(', ')},
-                    ${Object.keys(waysIn).slice(6).join(', ')}
+  --ingress NAME    only this way in: ${Object.keys(fuzzEntryPoints).slice(0, 6).join(', ')},
+                    ${Object.keys(fuzzEntryPoints).slice(6).join(', ')}
   --generator NAME  only shaped or only raw inputs
   --path P          with both: only the input of a failure, as it was told
   --help            this text
@@ -62,7 +62,7 @@ await runProgram('npm run fuzz', async () => {
   }
   const inputs = wholeNumber('--inputs', values.inputs, { least: 1, most: 100_000_000 }) ?? 100_000;
   const seed = wholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? randomInt(2 ** 31);
-  const ingress = oneOf('--ingress', currentName(values.ingress), Object.keys(waysIn));
+  const ingress = oneOf('--ingress', currentName(values.ingress), Object.keys(fuzzEntryPoints));
   const generator = oneOf('--generator', values.generator, generators);
   const directory = mkdtempSync(join(tmpdir(), 'fuzz-'));
   const results = join(directory, 'results');

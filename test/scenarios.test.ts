@@ -44,7 +44,7 @@ test.each(names)('%s', async (name) => {
  * and those that only functions from before an upgrade use. `SeparateRegion` reads metrics only if the replication
  * offset of a cache is unknown. `WatchSoak` asks ElastiCache only if the journal does not know the primary's address.
  */
-const isNoCall = (grant: string): boolean =>
+const isExempt = (grant: string): boolean =>
   /^ |EveryMinute| (logs|xray|ec2):| sqs:(?!Send)| ssm:GetParameter$|^SeparateRegion cloudwatch:|^WatchSoak elasticache:/.test(
     grant,
   );
@@ -62,7 +62,7 @@ test("each action that a function's role allows is used in at least one scenario
   const unused = stacks
     .flatMap(grantsIn)
     .flatMap(({ holder, actions }) =>
-      actions.map((action) => `${holder} ${action}`).filter((grant) => !isNoCall(grant) && !isUsed(grant)),
+      actions.map((action) => `${holder} ${action}`).filter((grant) => !isExempt(grant) && !isUsed(grant)),
     );
   expect(unused).toEqual([]);
 });

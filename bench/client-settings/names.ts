@@ -7,14 +7,14 @@ import { AUTHORITATIVE_ANSWER, decode, encode } from 'dns-packet';
 export const cacheName = 'cache.example';
 
 /** Resolves `cacheName`, through a hosts file for the JVM and a name server for Go. */
-export interface Names {
+export interface NameResolution {
   readonly hostsFile: string;
   readonly nameServer: string;
   readonly pointTo: (ip: string) => void;
   readonly close: () => void;
 }
 
-export const startNames = async (folder: string, port: number): Promise<Names> => {
+export const startNameResolution = async (folder: string, port: number): Promise<NameResolution> => {
   const hostsFile = path.join(folder, 'hosts');
   const socket = createSocket('udp4');
   let address = '127.0.0.1';

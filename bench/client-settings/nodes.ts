@@ -40,18 +40,18 @@ export const startCluster = async (servers: Servers): Promise<ClusterNodes> => {
   await otherShard.control.cluster('ADDSLOTS', 0);
   for (const [index, { control }] of nodes.entries())
     await control.cluster('MEET', '127.0.0.1', firstPort + ((index + 1) % 3), busPortOf((index + 1) % 3));
-  await allShow(nodes, new RegExp(`(,${host}.*){3}`, 's'));
-  await standby.control.cluster('REPLICATE', await idOf(primary));
-  await allShow(nodes, /slave/);
+  await waitForAllNodes(nodes, new RegExp(`(,${host}.*){3}`, 's'));
+  await standby.control.cluster('REPLICATE', await getNodeId(primary));
+  await waitForAllNodes(nodes, /slave/);
   await eventually(async () => (await standby.control.info('replication')).includes('master_link_status:up'));
   return { primary, standby, otherShard };
 };
 
-export const idOf = ({ control }: Server): Promise<string> => control.cluster('MYID');
+export const getNodeId = ({ control }: Server): Promise<string> => control.cluster('MYID');
 
 const busPortOf = (index: number): number => firstPort + 10 + index;
 
-const allShow = async (nodes: readonly Server[], pattern: RegExp): Promise<void> => {
+const waitForAllNodes = async (nodes: readonly Server[], pattern: RegExp): Promise<void> => {
   for (const { control } of nodes) await eventually(async () => pattern.test(String(await control.cluster('NODES'))));
 };
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { javaProgram } from '../clients/java/toolchain.ts';
 import { root, run, type Toolchain } from '../clients/toolchain.ts';
 
-const here = (file: string): string => path.join(import.meta.dirname, file);
+const localPath = (file: string): string => path.join(import.meta.dirname, file);
 
 export const java: Toolchain = javaProgram('bench/client-settings/Settings.java');
 
@@ -13,7 +13,7 @@ export const go: Toolchain = {
     // The Go module in the docs pins the version.
     const cwd = path.join(root, 'docs/clients/multi-db/go');
     const program = path.join(folder, 'settings');
-    await run(['go', 'build', '-o', program, here('settings.go')], { cwd });
+    await run(['go', 'build', '-o', program, localPath('settings.go')], { cwd });
     const version = await run(['go', 'list', '-m', '-f', '{{.Version}}', 'github.com/redis/go-redis/v9'], { cwd });
     return { versions: { 'go-redis': version.trim().slice(1) }, command: () => [program] };
   },
@@ -27,6 +27,6 @@ export const python: Toolchain = {
     await run(['python3', '-m', 'venv', folder]);
     await run([interpreter, '-m', 'pip', 'install', '--requirement', 'docs/clients/multi-db/requirements.txt']);
     const version = await run([interpreter, '-c', 'import redis; print(redis.__version__)']);
-    return { versions: { 'redis-py': version.trim() }, command: () => [interpreter, here('settings.py')] };
+    return { versions: { 'redis-py': version.trim() }, command: () => [interpreter, localPath('settings.py')] };
   },
 };

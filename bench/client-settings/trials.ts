@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { fullLogin, type Server } from '../production/servers.ts';
+import { adminCredentials, type Server } from '../production/servers.ts';
 import { largest, type Row } from '../table.ts';
-import type { Names } from './names.ts';
-import { type ClusterNodes, idOf, type Nodes } from './nodes.ts';
+import type { NameResolution } from './names.ts';
+import { type ClusterNodes, getNodeId, type Nodes } from './nodes.ts';
 import { tag, type Writers } from './writers.ts';
 
 /** Newly started servers that every client is writing to successfully. */
-export type Stage<N extends Nodes> = N & { readonly writers: Writers; readonly names: Names };
+export type Stage<N extends Nodes> = N & { readonly writers: Writers; readonly names: NameResolution };
 
 /** The cells that a trial adds to a client's row. */
 export type Cells = (client: string) => Row;
@@ -14,7 +14,7 @@ export type Cells = (client: string) => Row;
 export type Trial<N extends Nodes> = (stage: Stage<N>) => Promise<Cells>;
 
 /** The number of seconds that a client has to resume writing. */
-export const patience = 12;
+export const recoveryTimeoutSeconds = 12;
 
 const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(1)} s`;
 
@@ -31,7 +31,7 @@ const frozen: Trial<Nodes> = async ({ primary, writers }) => {
   primary.signal('SIGSTOP');
   await wait(6000);
   primary.signal('SIGCONT');
-  await writers.steady(Date.now(), patience);
+  await writers.steady(Date.now(), recoveryTimeoutSeconds);
   const executed = await executions(primary);
   return (client) => ({
     'frozen: hangs': seconds(largest(writers.of(client, since).map(({ sentAt, at }) => at - sentAt))),
@@ -50,7 +50,7 @@ const replyLost: Trial<Nodes> = async ({ primary, writers }) => {
   await wait(50);
   primary.signal('SIGCONT');
   await closed;
-  await writers.steady(Date.now(), patience);
+  await writers.steady(Date.now(), recoveryTimeoutSeconds);
   const executed = await executions(primary);
   return (client) => ({ 'reply lost: executed': executed(client) });
 };
@@ -61,7 +61,7 @@ const recovery =
   async (stage) => {
     const since = Date.now();
     await change(stage);
-    const stuck = await stage.writers.steady(Date.now(), patience);
+    const stuck = await stage.writers.steady(Date.now(), recoveryTimeoutSeconds);
     return (client) => {
       const writes = stage.writers.of(client, since);
       const failed = writes.filter(({ error }) => error).length;
@@ -73,9 +73,9 @@ const recovery =
 
 /** The cache takes 3 s to recover from the fault, so a client that only looks for another node once will miss it. */
 const after =
-  <N extends Nodes>(trouble: (nodes: N) => unknown, trial: Trial<N>): Trial<N> =>
+  <N extends Nodes>(fault: (nodes: N) => unknown, trial: Trial<N>): Trial<N> =>
   async (stage) => {
-    await trouble(stage);
+    await fault(stage);
     await wait(3000);
     return trial(stage);
   };
@@ -95,11 +95,11 @@ export const plainTrials: readonly Trial<Nodes>[] = [
 /** While the slot is migrating, its old shard replies with ASK. Afterwards it replies with MOVED. */
 const migrateSlot = async ({ primary, otherShard }: ClusterNodes): Promise<void> => {
   const slot = await primary.control.cluster('KEYSLOT', tag);
-  const [from, to] = [await idOf(primary), await idOf(otherShard)];
+  const [from, to] = [await getNodeId(primary), await getNodeId(otherShard)];
   await otherShard.control.cluster('SETSLOT', slot, 'IMPORTING', from);
   await primary.control.cluster('SETSLOT', slot, 'MIGRATING', to);
   const keys = await primary.control.keys(`${tag}*`);
-  const login = ['AUTH2', fullLogin.username, fullLogin.password];
+  const login = ['AUTH2', adminCredentials.username, adminCredentials.password];
   await primary.control.call('MIGRATE', otherShard.ip, otherShard.port, '', 0, 5000, ...login, 'KEYS', ...keys);
   await wait(2000);
   for (const { control } of [otherShard, primary]) await control.cluster('SETSLOT', slot, 'NODE', to);

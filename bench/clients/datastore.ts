@@ -5,9 +5,9 @@ import { Redis } from 'ioredis';
 import demo from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { drillDelays } from '../../sandbox/drill/settings.ts';
-import { cachePassword } from '../../sandbox/world/logins.ts';
+import { cachePassword } from '../../sandbox/world/credentials.ts';
 import { type Cleanup, SandboxError } from '../../sandbox/world/options.ts';
-import { assemblyOf, startWorld, type World } from '../../sandbox/world.ts';
+import { getCloudAssembly, startWorld, type World } from '../../sandbox/world.ts';
 import { key } from '../../test/clients/multi-db/stage.ts';
 import { type Cache, Writer } from '../../test/clients/multi-db/writer.ts';
 import type { Client } from './libraries.ts';
@@ -18,7 +18,7 @@ export const east = 'us-east-1';
 export const west = 'us-west-2';
 
 /** Builds a configuration with only the demo's datastore, using TLS, a password and `announcePrimary`. */
-const configOf = ({ datastores, account, regions, ...rest }: Config): Config => {
+const buildConfig = ({ datastores, account, regions, ...rest }: Config): Config => {
   const sessions = datastores[datastore];
   if (!sessions) throw new SandboxError(`failover.config.ts has no datastore named ${datastore}`);
   const arnIn = (region: string): string => `arn:aws:secretsmanager:${region}:${account}:secret:cache-Ab12Cd`;
@@ -39,12 +39,12 @@ export interface Datastore {
 }
 
 export const startDatastore = async (cleanup: Cleanup): Promise<Datastore> => {
-  const config = configOf(demo);
-  const assembly = await assemblyOf(config);
+  const config = buildConfig(demo);
+  const assembly = await getCloudAssembly(config);
   const options = { delays: drillDelays, schedules: 'running', alarms: 'asked', maxWorkers: 40 } as const;
   const world = await startWorld({ config, assembly, ...options });
   cleanup.add(world.stop);
-  const cache = cacheOf(world);
+  const cache = describeCache(world);
   const firstShown = new Map<string, number>();
   const watch = (region: string): Redis => {
     const redis = connectTo(world, String(cache.members[region]));
@@ -69,7 +69,7 @@ export const writeHosts = (name: string, addresses: ReadonlyMap<string, string> 
   return file;
 };
 
-const cacheOf = (world: World): Cache => {
+const describeCache = (world: World): Cache => {
   const { port, caFile = '', names } = world.redis.get(datastore) ?? {};
   const addresses = [...(names?.() ?? [])];
   // The primary endpoint of the n-th Region has the address 127.0.n.1.

@@ -6,7 +6,7 @@ type Counters = ReadonlyMap<string, number>;
 type Processes = ReadonlyMap<Client, { readonly written: readonly Increment[] }>;
 
 /** One phase of the scenario. All times are wall-clock times. */
-export interface Act {
+export interface ClientPhase {
   readonly begunAt: number;
   /** The time from which a client could write again, because the outage ended or a member had the new key. */
   readonly turnedAt: number;
@@ -15,9 +15,11 @@ export interface Act {
   readonly fresh: Processes;
 }
 
-export interface Evidence {
+export interface ClientResults {
   readonly running: Processes;
-  readonly acts: Readonly<Record<'outage' | 'failover' | 'untold' | 'switchover' | 'deleted' | 'nonsense', Act>>;
+  readonly acts: Readonly<
+    Record<'outage' | 'failover' | 'untold' | 'switchover' | 'deleted' | 'nonsense', ClientPhase>
+  >;
   /** The two members' counters just before the old primary is demoted. */
   readonly apart: { readonly east: Counters; readonly west: Counters };
   /** The counters on the final primary. */
@@ -31,14 +33,14 @@ const steadyWrites = 10;
  * Returns the completion time of the first write after `since` that starts a series of ten acknowledged writes. A
  * single write is not enough, because a recovering Region acknowledges the write that was pending.
  */
-export const steadyAfter = (written: readonly Increment[], since: number): number | undefined =>
+export const findSteadyWritesStart = (written: readonly Increment[], since: number): number | undefined =>
   written.find(({ at }, index) => {
     if (at < since) return false;
     return written.slice(index, index + steadyWrites).filter(isAcknowledged).length === steadyWrites;
   })?.at;
 
 /** Returns the results of each of a client's processes: first the long-running process, then the new ones. */
-const processesOf = ({ running, acts }: Evidence, client: Client): readonly (readonly Increment[])[] =>
+const listProcessResults = ({ running, acts }: ClientResults, client: Client): readonly (readonly Increment[])[] =>
   [running, ...Object.values(acts).map(({ fresh }) => fresh)].map((group) => group.get(client)?.written ?? []);
 
 export interface Losses {
@@ -49,9 +51,9 @@ export interface Losses {
   readonly twice: number;
 }
 
-export const lossesOf = (evidence: Evidence, client: Client): Losses => {
+export const countClientLosses = (evidence: ClientResults, client: Client): Losses => {
   const { acts, apart, kept } = evidence;
-  const [running = [], ...fresh] = processesOf(evidence, client);
+  const [running = [], ...fresh] = listProcessResults(evidence, client);
   const all = [...running, ...fresh.flat()];
   const isLost = (write: Increment): boolean => isAcknowledged(write) && !kept.has(write.key);
   const isLostAfterKey = (write: Increment): boolean => isLost(write) && write.sentAt >= acts.failover.turnedAt;
@@ -71,10 +73,13 @@ export const lossesOf = (evidence: Evidence, client: Client): Losses => {
 /**
  * Returns the time from a phase's `turnedAt` until the process writes steadily, or undefined if the phase ended first.
  */
-export const waitMsIn = ({ turnedAt, endedAt }: Act, written: readonly Increment[] = []): number | undefined => {
-  const at = steadyAfter(written, turnedAt);
+export const getRecoveryMs = (
+  { turnedAt, endedAt }: ClientPhase,
+  written: readonly Increment[] = [],
+): number | undefined => {
+  const at = findSteadyWritesStart(written, turnedAt);
   return at === undefined || at > endedAt ? undefined : at - turnedAt;
 };
 
-export const failuresIn = ({ begunAt, endedAt }: Act, written: readonly Increment[] = []): number =>
+export const countFailedWrites = ({ begunAt, endedAt }: ClientPhase, written: readonly Increment[] = []): number =>
   written.filter((write) => !isAcknowledged(write) && write.sentAt >= begunAt && write.at <= endedAt).length;

@@ -1,9 +1,9 @@
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { nodeWriter } from '../../test/clients/multi-db/writer.ts';
-import { chosen } from '../choose-rows.ts';
+import { selectRows } from '../choose-rows.ts';
 import { java } from './java/toolchain.ts';
-import { type Built, buildWith, root, run, type Toolchain } from './toolchain.ts';
+import { type BuiltToolchain, buildWith, root, run, type Toolchain } from './toolchain.ts';
 
 const programs = path.join(root, 'docs/clients/multi-db');
 
@@ -20,12 +20,12 @@ const python: Toolchain = {
   language: 'Python',
   needs: [['python3', '-c', 'import ensurepip, sys; assert sys.version_info >= (3, 10)']],
   build: async (folder) => {
-    const own = path.join(folder, 'bin/python');
+    const interpreter = path.join(folder, 'bin/python');
     await run(['python3', '-m', 'venv', folder]);
-    await run([own, '-m', 'pip', 'install', '--requirement', path.join(programs, 'requirements.txt')]);
-    const version = await run([own, '-c', 'import redis; print(redis.__version__)']);
+    await run([interpreter, '-m', 'pip', 'install', '--requirement', path.join(programs, 'requirements.txt')]);
+    const version = await run([interpreter, '-c', 'import redis; print(redis.__version__)']);
     // -B keeps __pycache__ out of docs/, which is part of the package.
-    return { versions: { 'redis-py': version.trim() }, command: () => [own, '-B', 'bench/clients/writer.py'] };
+    return { versions: { 'redis-py': version.trim() }, command: () => [interpreter, '-B', 'bench/clients/writer.py'] };
   },
 };
 
@@ -52,7 +52,7 @@ export interface Client {
   readonly command: (hostsFile: string) => readonly string[];
 }
 
-const clientsOf = (library: string, { versions, command }: Built): readonly Client[] =>
+const listClients = (library: string, { versions, command }: BuiltToolchain): readonly Client[] =>
   // Spring Data Redis does not have its own multi-database client. It uses the Jedis program.
   (library === 'spring' ? (['program'] as const) : (['program', 'defaults'] as const)).map((kind) => ({
     library,
@@ -67,10 +67,10 @@ export const buildClients = async (
 ): Promise<{ readonly clients: readonly Client[]; readonly missing: readonly string[] }> => {
   const clients: Client[] = [];
   const missing: string[] = [];
-  for (const [toolchain, libraries] of Map.groupBy(chosen(toolchains, rows), ([, toolchain]) => toolchain)) {
+  for (const [toolchain, libraries] of Map.groupBy(selectRows(toolchains, rows), ([, toolchain]) => toolchain)) {
     const built = await buildWith(toolchain);
     if ('missing' in built) missing.push(built.missing);
-    else clients.push(...libraries.flatMap(([library]) => clientsOf(library, built)));
+    else clients.push(...libraries.flatMap(([library]) => listClients(library, built)));
   }
   return { clients, missing };
 };

@@ -12,17 +12,17 @@ export interface Toolchain {
   /** Commands that succeed if the toolchain is installed. */
   readonly needs: readonly (readonly string[])[];
   /** Writes all its output to `folder`. */
-  readonly build: (folder: string) => Promise<Built>;
+  readonly build: (folder: string) => Promise<BuiltToolchain>;
 }
 
-export interface Built {
+export interface BuiltToolchain {
   /** The installed version of each library. */
   readonly versions: Readonly<Record<string, string>>;
   /** The command for a writer that resolves names with this hosts file. The caller appends the writer's arguments. */
   readonly command: (hostsFile: string) => readonly string[];
 }
 
-export interface Missing {
+export interface MissingToolchain {
   /** A one-sentence message to print with the table. */
   readonly missing: string;
 }
@@ -53,7 +53,10 @@ export const run = async (command: readonly string[], { cwd = root, env }: RunOp
 };
 
 /** Builds in .sandbox/clients/<name>, or reports which tool is missing. */
-export const buildWith = async (toolchain: Toolchain, name = toolchain.language): Promise<Built | Missing> => {
+export const buildWith = async (
+  toolchain: Toolchain,
+  name = toolchain.language,
+): Promise<BuiltToolchain | MissingToolchain> => {
   for (const command of toolchain.needs)
     if ((await run(command).catch(() => undefined)) === undefined)
       return { missing: `${toolchain.language} is skipped because \`${command.join(' ')}\` fails on this machine.` };

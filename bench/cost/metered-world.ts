@@ -23,10 +23,10 @@ const limits = { untilMs: start + 86_400_000 };
 const settlingMinutes = 5;
 
 /** Deploys a configuration into the simulation, lets it settle, and passes it to `use`. The result is deterministic. */
-export const inMeteredWorld = async <T>(config: Config, use: (metered: MeteredWorld) => Promise<T>): Promise<T> => {
+export const withMeteredWorld = async <T>(config: Config, use: (metered: MeteredWorld) => Promise<T>): Promise<T> => {
   const [directory, handlers] = [await synthesise(config), await simulatedHandlers()];
   const { clock, quiet, drive, uninstall } = installVirtualTime({ start, random: diceFor(1, 'Math.random') });
-  const play = async (): Promise<T> => {
+  const simulate = async (): Promise<T> => {
     const world = await buildWorld({
       seed: 1,
       config,
@@ -52,7 +52,7 @@ export const inMeteredWorld = async <T>(config: Config, use: (metered: MeteredWo
     }
   };
   try {
-    return await drive(play(), limits);
+    return await drive(simulate(), limits);
   } finally {
     uninstall();
   }

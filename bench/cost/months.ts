@@ -8,8 +8,8 @@ import { administratorCall } from '../../sandbox/world/administrator.ts';
 import { configOf, secretsOf, webService } from '../../test/simulation/assembly/shapes.ts';
 import { synthesise } from '../../test/simulation/assembly/synthesise.ts';
 import { sum, times, type Usage } from '../prices.ts';
-import { managementEvents, minutesPerMonth, publishedMetrics, standing } from '../usage.ts';
-import { inMeteredWorld, type MeteredWorld } from './metered-world.ts';
+import { fixedMonthlyUsage, managementEvents, minutesPerMonth, publishedMetrics } from '../usage.ts';
+import { type MeteredWorld, withMeteredWorld } from './metered-world.ts';
 
 /** The default for `keep`. */
 export const backupsKept = 2;
@@ -22,11 +22,11 @@ const home = 'us-east-1';
  */
 export const idleDatastores = (profile: Profile, count: number): Promise<Usage> =>
   // One hour covers all periodic work. With many datastores, a shorter sample is accurate enough.
-  inMeteredWorld(datastoresOf(profile, count), (metered) => idleMonth(metered, count === 1 ? 60 : 10));
+  withMeteredWorld(buildDatastoresConfig(profile, count), (metered) => idleMonth(metered, count === 1 ? 60 : 10));
 
 /** The number of CloudTrail management events that one datastore generates in an idle month. */
 export const idleEvents = (profile: Profile): Promise<number> =>
-  inMeteredWorld(datastoresOf(profile, 1), async ({ world: { history }, usedIn }) => {
+  withMeteredWorld(buildDatastoresConfig(profile, 1), async ({ world: { history }, usedIn }) => {
     const from = history.entries.length;
     await usedIn(60);
     return (managementEvents(history.entries.slice(from)) * minutesPerMonth) / 60;
@@ -40,8 +40,8 @@ export const idleCache = async (): Promise<Usage> => {
   const open = configOf('backups', { profile: 'economy' });
   const caches = Object.entries(open.backups ?? {}).map(([name, cache]) => [name, withPassword(name, cache)]);
   const config = defineConfig({ ...open, backups: Object.fromEntries(caches) });
-  const without = await inMeteredWorld({ ...config, backups: undefined }, (metered) => idleMonth(metered, 60));
-  return sum(await inMeteredWorld(config, monthWithBackups), times(without, -1));
+  const without = await withMeteredWorld({ ...config, backups: undefined }, (metered) => idleMonth(metered, 60));
+  return sum(await withMeteredWorld(config, monthWithBackups), times(without, -1));
 };
 
 /**
@@ -50,10 +50,10 @@ export const idleCache = async (): Promise<Usage> => {
 export const idleOnlyCaches = (count: number): Promise<Usage> => {
   const { account, regions, backups = {} } = configOf('backups');
   const copies = Object.values(backups).flatMap((cache) =>
-    Array.from({ length: count }, (_, index) => cacheLike(cache, `c${index}`)),
+    Array.from({ length: count }, (_, index) => cloneCache(cache, `c${index}`)),
   );
   const config = { account, regions, pager: true, fewerWakes: true, datastores: {} };
-  return inMeteredWorld(defineConfig({ ...config, backups: Object.fromEntries(copies) }), monthWithBackups);
+  return withMeteredWorld(defineConfig({ ...config, backups: Object.fromEntries(copies) }), monthWithBackups);
 };
 
 const monthWithBackups = async (metered: MeteredWorld): Promise<Usage> => {
@@ -63,7 +63,7 @@ const monthWithBackups = async (metered: MeteredWorld): Promise<Usage> => {
   return sum(await idleMonth(metered, 60), times(backup, daysPerMonth));
 };
 
-const cacheLike = (cache: BackedUpCache, name: string): readonly [string, BackedUpCache] => {
+const cloneCache = (cache: BackedUpCache, name: string): readonly [string, BackedUpCache] => {
   const replicationGroups = { 'us-east-1': `${name}-use1`, 'us-west-2': `${name}-usw2` };
   const restore = Object.entries(replicationGroups).map(([region, id]) => [
     region,
@@ -75,23 +75,23 @@ const cacheLike = (cache: BackedUpCache, name: string): readonly [string, Backed
 
 /** The monthly usage that `ecsServices` adds to one datastore, with one service in each Region. */
 export const idleService = async (): Promise<Usage> => {
-  const config = datastoresOf('economy', 1);
+  const config = buildDatastoresConfig('economy', 1);
   const ecsServices = Object.fromEntries(config.regions.map((region) => [region, [webService]]));
   const listing = Object.entries(config.datastores).map(([name, datastore]) => [name, { ...datastore, ecsServices }]);
   const withService = defineConfig({ ...config, datastores: Object.fromEntries(listing) });
   return sum(
-    await inMeteredWorld(withService, (metered) => idleMonth(metered, 60)),
+    await withMeteredWorld(withService, (metered) => idleMonth(metered, 60)),
     times(await idleDatastores('economy', 1), -1),
   );
 };
 
 /** The usage that `gameDays` adds to a month in which no game day runs. */
 export const gameDayAlarms = async (): Promise<Usage> =>
-  sum(await standingOf(configOf('game-days')), times(await standingOf(configOf('two')), -1));
+  sum(await getFixedUsage(configOf('game-days')), times(await getFixedUsage(configOf('two')), -1));
 
 /** The usage from the start of a primary Region outage until the failover run completes. */
 export const failover = (): Promise<Usage> =>
-  inMeteredWorld(configOf('two', { profile: 'fast' }), async ({ world, usedIn }) => {
+  withMeteredWorld(configOf('two', { profile: 'fast' }), async ({ world, usedIn }) => {
     const hasEnded = () => world.history.entries.some(({ kind, name }) => kind === 'execution' && name === 'SUCCEEDED');
     world.network.blackout(home);
     const minutes: Usage[] = [];
@@ -104,20 +104,21 @@ export const failover = (): Promise<Usage> =>
 const idleMonth = async ({ world, usedIn }: MeteredWorld, minutes: number): Promise<Usage> => {
   const from = world.history.entries.length;
   const used = times(await usedIn(minutes), minutesPerMonth / minutes);
-  return sum(used, publishedMetrics(world.history.entries.slice(from)), await standingOf(world.config));
+  return sum(used, publishedMetrics(world.history.entries.slice(from)), await getFixedUsage(world.config));
 };
 
-const standingOf = async (config: Config): Promise<Usage> => standing(readAssembly(await synthesise(config)));
+const getFixedUsage = async (config: Config): Promise<Usage> =>
+  fixedMonthlyUsage(readAssembly(await synthesise(config)));
 
-const datastoresOf = (profile: Profile, count: number): Config => {
+const buildDatastoresConfig = (profile: Profile, count: number): Config => {
   const config = configOf('default', { profile });
   const copies = Object.values(config.datastores).flatMap((datastore) =>
-    Array.from({ length: count }, (_, index) => copyOf(datastore, `s${index}`)),
+    Array.from({ length: count }, (_, index) => cloneDatastore(datastore, `s${index}`)),
   );
   return defineConfig({ ...config, pager: true, fewerWakes: true, datastores: Object.fromEntries(copies) });
 };
 
-const copyOf = (datastore: Datastore, name: string): readonly [string, Datastore] => [
+const cloneDatastore = (datastore: Datastore, name: string): readonly [string, Datastore] => [
   name,
   {
     ...withPassword(name, datastore),

@@ -8,14 +8,14 @@ const idIn = (kind: string, region: string, number: number): string =>
   `${kind}-0${region === east ? 'e' : 'f'}${String(number).padStart(15, '0')}`;
 const subnetsIn = (region: string) => [1, 2, 3].map((number) => idIn('subnet', region, number));
 
-const inClear = { tls: false, auth: 'none' } as const;
+const unencrypted = { tls: false, auth: 'none' } as const;
 const withSecret = (name: string) => ({
   tls: true,
   auth: { secret: inBoth((region) => `arn:aws:secretsmanager:${region}:${account}:secret:prod/${name}/redis-AbCdEf`) },
 });
 const usedBy = (service: string) => ({ ecsServices: inBoth(() => [{ cluster: 'prod', service }]) });
 
-const placed = (securityGroup: number) => ({
+const placement = (securityGroup: number) => ({
   dns: 'none' as const,
   network: inBoth((region) => ({
     vpc: idIn('vpc', region, 1),
@@ -25,7 +25,7 @@ const placed = (securityGroup: number) => ({
 });
 
 const datastore = (name: string, securityGroup: number) => ({
-  ...placed(securityGroup),
+  ...placement(securityGroup),
   globalReplicationGroupId: `ldgnf-${name}`,
   replicationGroups: { [east]: `${name}-use1`, [west]: `${name}-usw2` },
   preference: [west, east],
@@ -36,7 +36,7 @@ const datastore = (name: string, securityGroup: number) => ({
 const backedUp = (name: string, securityGroup: number, settingsIn: (region: string) => object) => {
   const idOf = (region: string) => (region === east ? name : `${name}-usw2`);
   return {
-    ...placed(securityGroup),
+    ...placement(securityGroup),
     home: east,
     replicationGroups: inBoth(idOf),
     every: '1d' as const,
@@ -48,7 +48,7 @@ const backedUp = (name: string, securityGroup: number, settingsIn: (region: stri
     })),
   };
 };
-const often = { every: '2h', keep: 12 } as const;
+const frequentBackups = { every: '2h', keep: 12 } as const;
 const withNodes = (region: string) => ({ subnetGroup: `prod-cache-${region === east ? 'use1' : 'usw2'}` });
 const serverless = (region: string) => ({ subnets: subnetsIn(region) });
 
@@ -75,14 +75,14 @@ export default defineConfig({
     },
   },
   backups: {
-    sessions: { ...backedUp('sessions', 13, withNodes), ...often, access: inClear, ...usedBy('web') },
+    sessions: { ...backedUp('sessions', 13, withNodes), ...frequentBackups, access: unencrypted, ...usedBy('web') },
     sidekiq: {
       ...backedUp('sidekiq', 14, (region) => ({ ...withNodes(region), parameterGroup: 'sidekiq-noeviction' })),
-      ...often,
+      ...frequentBackups,
       access: withSecret('sidekiq'),
       ...usedBy('worker'),
     },
-    legacy: { ...backedUp('legacy', 15, withNodes), kind: 'node', access: inClear, ...usedBy('reports') },
+    legacy: { ...backedUp('legacy', 15, withNodes), kind: 'node', access: unencrypted, ...usedBy('reports') },
     carts: {
       ...backedUp('carts', 17, serverless),
       kind: 'serverless',

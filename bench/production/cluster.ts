@@ -3,7 +3,7 @@ import tls from 'node:tls';
 import { endpointNames } from '../../sandbox/aws/services/elasticache/names.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
-import { noRedis, type WorldRedis } from '../../sandbox/world/redis-of-world.ts';
+import { noRedis, type WorldRedis } from '../../sandbox/world/redis-servers.ts';
 import { slotsOf } from '../shards/one-server.ts';
 import { waitUntil } from '../switchover/stage.ts';
 import { type Server, Servers } from './servers.ts';
@@ -47,11 +47,11 @@ export const startCluster = async (members: readonly ClusterRef[], shards: numbe
         tls: true,
         cluster: { host, busPort },
       }));
-      const own = await Promise.all(specs.map((spec) => servers.start(spec)));
-      nodes.set(members[index]?.region ?? '', own);
+      const regionNodes = await Promise.all(specs.map((spec) => servers.start(spec)));
+      nodes.set(members[index]?.region ?? '', regionNodes);
       addresses.set(configuration, ipOf(1));
       for (const { cluster, ip } of specs) addresses.set(cluster.host, ip);
-      endpoints.push(configurationEndpoint(own, servers).listen(port, ipOf(1)));
+      endpoints.push(configurationEndpoint(regionNodes, servers).listen(port, ipOf(1)));
     }
     await Promise.all(endpoints.map((each) => each.listening || once(each, 'listening')));
     await join([...nodes.values()]);
@@ -91,7 +91,7 @@ const join = async ([primaries = [], ...secondaries]: readonly (readonly Server[
   for (const nodes of secondaries)
     for (const [shard, { control }] of nodes.entries())
       await control.call('CLUSTER', 'REPLICATE', String(await primaries[shard]?.control.call('CLUSTER', 'MYID')));
-  await untilInStep(secondaries.flat());
+  await waitForReplicaSync(secondaries.flat());
 };
 
 const takeOver = async (nodes: readonly Server[]): Promise<void> => {
@@ -99,7 +99,7 @@ const takeOver = async (nodes: readonly Server[]): Promise<void> => {
 };
 
 /** Waits until each of these replicas has synced with its primary. */
-export const untilInStep = (nodes: readonly Server[]): Promise<void> =>
+export const waitForReplicaSync = (nodes: readonly Server[]): Promise<void> =>
   untilAll(nodes, 'the replicas to sync', /master_link_status:up/);
 
 const untilAll = (nodes: readonly Server[], what: string, replication: RegExp): Promise<void> =>
@@ -114,7 +114,7 @@ const untilAll = (nodes: readonly Server[], what: string, replication: RegExp): 
  * replaced with the Region's own nodes, as ElastiCache would return it.
  */
 const configurationEndpoint = (nodes: readonly Server[], { certificate: { key, cert, ca } }: Servers): tls.Server => {
-  const slots = encoded(
+  const slots = encodeReply(
     nodes.map(({ cluster, port }, shard) => [...slotsOf(shard, nodes.length), [cluster?.host ?? '', port]]),
   );
   const [first] = nodes;
@@ -131,9 +131,9 @@ const configurationEndpoint = (nodes: readonly Server[], { certificate: { key, c
 type Reply = number | string | readonly Reply[];
 
 /** https://valkey.io/topics/protocol/ */
-const encoded = (reply: Reply): string => {
+const encodeReply = (reply: Reply): string => {
   if (typeof reply === 'number') return `:${reply}\r\n`;
   return typeof reply === 'string'
     ? `$${reply.length}\r\n${reply}\r\n`
-    : `*${reply.length}\r\n${reply.map(encoded).join('')}`;
+    : `*${reply.length}\r\n${reply.map(encodeReply).join('')}`;
 };

@@ -8,9 +8,9 @@ import { type Certificate, issueCertificate } from '../../sandbox/redis/certific
 import { findRedisServer, RedisServerUnusable, startWatchdog } from '../../sandbox/redis/server.ts';
 
 /** The functions' credentials, which have exactly the permissions in docs/deploy.md. */
-export const functionsLogin = { username: 'failover', password: 'password-of-the-functions' };
+export const functionCredentials = { username: 'failover', password: 'password-of-the-functions' };
 /** The credentials for applications, replicas, and the actions that ElastiCache would perform. */
-export const fullLogin = { username: 'application', password: 'password-of-the-application' };
+export const adminCredentials = { username: 'application', password: 'password-of-the-application' };
 
 const accessString = /^ {4}(on ~failover:\* .+)$/m.exec(
   readFileSync(new URL('../../docs/deploy.md', import.meta.url), 'utf8'),
@@ -50,13 +50,17 @@ export class Servers {
   async start(spec: ServerSpec): Promise<Server> {
     const program = findRedisServer();
     if (!program) throw new RedisServerUnusable('neither valkey-server nor redis-server is on the PATH');
-    const own = path.join(this.#folder, `${spec.ip}-${spec.port}`);
-    mkdirSync(own);
-    writeFileSync(path.join(own, 'conf'), directivesOf(spec).join('\n'));
-    const child = spawn(program, ['./conf'], { cwd: own, stdio: ['ignore', 'ignore', 'inherit'], detached: true });
+    const serverFolder = path.join(this.#folder, `${spec.ip}-${spec.port}`);
+    mkdirSync(serverFolder);
+    writeFileSync(path.join(serverFolder, 'conf'), buildDirectives(spec).join('\n'));
+    const child = spawn(program, ['./conf'], {
+      cwd: serverFolder,
+      stdio: ['ignore', 'ignore', 'inherit'],
+      detached: true,
+    });
     const control = new Redis({
-      ...fullLogin,
-      path: path.join(own, 'socket'),
+      ...adminCredentials,
+      path: path.join(serverFolder, 'socket'),
       retryStrategy: () => 25,
       maxRetriesPerRequest: null,
     });
@@ -75,7 +79,7 @@ export class Servers {
   }
 }
 
-const directivesOf = ({ ip, port, tls, cluster }: ServerSpec): readonly string[] => [
+const buildDirectives = ({ ip, port, tls, cluster }: ServerSpec): readonly string[] => [
   `bind ${ip}`,
   `bind-source-addr ${ip}`,
   'unixsocket socket',
@@ -85,10 +89,10 @@ const directivesOf = ({ ip, port, tls, cluster }: ServerSpec): readonly string[]
   ...(tls ? ['port 0', `tls-port ${port}`, ...withTls] : [`port ${port}`]),
   ...(cluster ? [`cluster-port ${cluster.busPort}`, `cluster-announce-hostname ${cluster.host}`, ...withCluster] : []),
   'user default off',
-  `user ${functionsLogin.username} ${accessString} >${functionsLogin.password}`,
-  `user ${fullLogin.username} on ~* &* +@all >${fullLogin.password}`,
-  `masteruser ${fullLogin.username}`,
-  `masterauth ${fullLogin.password}`,
+  `user ${functionCredentials.username} ${accessString} >${functionCredentials.password}`,
+  `user ${adminCredentials.username} on ~* &* +@all >${adminCredentials.password}`,
+  `masteruser ${adminCredentials.username}`,
+  `masterauth ${adminCredentials.password}`,
 ];
 
 const withTls = [

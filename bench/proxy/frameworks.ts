@@ -10,9 +10,9 @@ export { frameworkNames } from './frameworks/catalogue.ts';
  * of real time.
  */
 export const frameworks = async (rows?: readonly string[]): Promise<void> => {
-  const obstacle = await runIsolated(['true']);
-  if (obstacle) {
-    const [reason] = obstacle.split('\n');
+  const isolationError = await runIsolated(['true']);
+  if (isolationError) {
+    const [reason] = isolationError.split('\n');
     console.log(`\nThe frameworks are skipped because they require Linux user namespaces, ip and nft: ${reason}`);
     return;
   }

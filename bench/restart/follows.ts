@@ -1,7 +1,7 @@
 import { type Move, movesPerSeed, randomMoves } from '../../test/functions/restart/io/random-moves.ts';
 import { minute, second } from '../../test/scenarios/moves.ts';
 import { largest, median, printTable, type Row } from '../table.ts';
-import { failOver, inSeconds, played, runs, standby } from './runs.ts';
+import { failOver, inSeconds, runRestartScenario, runs, standby } from './runs.ts';
 
 const moves = 1000;
 
@@ -20,19 +20,19 @@ export const printFollows = async (): Promise<void> => {
 const revertRow = async (): Promise<Row> => {
   const delays: number[] = [];
   for (let seed = 1; seed <= runs; seed++)
-    await played(seed, 'two', async (stage) => {
+    await runRestartScenario(seed, 'two', async (stage) => {
       const { see, ecs, now } = stage;
-      const paged = async (words: string): Promise<number> => {
+      const waitForPage = async (words: string): Promise<number> => {
         const find = () => see.pages(standby).find(({ detail }) => String(detail?.subject).includes(words));
         await stage.until(words, () => find() !== undefined, { within: 10 * minute, every: second });
         return Number(find()?.at);
       };
       await failOver(stage);
-      await paged('ECS services have the new endpoint');
+      await waitForPage('ECS services have the new endpoint');
       await stage.advance(stage.random() * minute);
       const revertedAt = now();
       ecs.revert(standby, see.host(stage.primary));
-      delays.push((await paged('RestartStuck')) - revertedAt);
+      delays.push((await waitForPage('RestartStuck')) - revertedAt);
     });
   const story = 'a task definition with the old host is released after a failover';
   return { scenario: story, 'median s': inSeconds(median(delays)), 'worst s': inSeconds(largest(delays)) };

@@ -12,7 +12,7 @@ export const failOver = (stage: Stage): Promise<void> => {
 };
 
 /** Starts the scenario at a random second within the minute. Throws if the run fails. */
-export const played = async (
+export const runRestartScenario = async (
   seed: number,
   shape: 'two' | 'several',
   story: Scenario['play'],

@@ -7,10 +7,10 @@ import type { Settings } from '../../functions/contract/settings.ts';
 import type { Target } from '../../functions/contract/touch.ts';
 import { fenceCache } from '../../functions/handlers/fence-cache.ts';
 import { touchCache } from '../../functions/handlers/touch-cache.ts';
-import { realThread } from '../../functions/redis/within.ts';
+import { realThread } from '../../functions/redis/timeout.ts';
 import { oneServerAs } from './one-server.ts';
 
-export interface Order {
+export interface ReaderRequest {
   readonly target: Target;
   readonly shards: number;
   readonly rounds: number;
@@ -30,7 +30,7 @@ export interface Costs {
   readonly peakMb: number;
 }
 
-const { target, shards, rounds, share }: Order = JSON.parse(process.argv[2] ?? '');
+const { target, shards, rounds, share }: ReaderRequest = JSON.parse(process.argv[2] ?? '');
 
 const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
 
@@ -45,7 +45,7 @@ const sleep = async (ms: number): Promise<void> => {
 const network = { ...oneServerAs(shards), thread: { ...realThread, workedMs } };
 const surroundings = { network, clock: { now: () => new Date(), sleep } };
 
-const costOf = async (request: () => Promise<boolean>): Promise<Cost> => {
+const measureCost = async (request: () => Promise<boolean>): Promise<Cost> => {
   const before = cpuMs();
   const isWhole = await request();
   // The connections are still closing.
@@ -54,7 +54,7 @@ const costOf = async (request: () => Promise<boolean>): Promise<Cost> => {
 };
 
 /** The most expensive request: `Probe` in a secondary Region reads both the local cache and the primary. */
-const look = async (): Promise<boolean> => {
+const readCaches = async (): Promise<boolean> => {
   const request = { datastore: 'sessions', local: { target, beat: false, canary: false }, remote: { target } };
   const touch = touchCache(surroundings, { region: 'us-west-2' } as Settings);
   const { local, remote } = await touch(request, { requestId: 'bench' } as Parameters<typeof touch>[1]);
@@ -63,11 +63,17 @@ const look = async (): Promise<boolean> => {
 
 /** Only a trial fence, because on a single server, pausing the first shard would block all the others. */
 const fence = async (): Promise<boolean> => {
-  const answer = await fenceCache(surroundings)({ datastore: 'sessions', target, act: 'try', mark: 'bench', until: 0 });
-  return answer.shards.filter(({ marked }) => marked).length === shards;
+  const response = await fenceCache(surroundings)({
+    datastore: 'sessions',
+    target,
+    act: 'try',
+    mark: 'bench',
+    until: 0,
+  });
+  return response.shards.filter(({ marked }) => marked).length === shards;
 };
 
 const looks: Cost[] = [];
-while (looks.length < rounds) looks.push(await costOf(look));
-const costs: Costs = { looks, fence: await costOf(fence), peakMb: process.resourceUsage().maxRSS / 1024 };
+while (looks.length < rounds) looks.push(await measureCost(readCaches));
+const costs: Costs = { looks, fence: await measureCost(fence), peakMb: process.resourceUsage().maxRSS / 1024 };
 console.log(JSON.stringify(costs));

@@ -1,9 +1,9 @@
 import { DescribeExecutionCommand, SFNClient, StopExecutionCommand } from '@aws-sdk/client-sfn';
 import { largest } from '../table.ts';
-import { connectToPrimary, newest, type Stage, settled, waitUntil } from './stage.ts';
+import { connectToPrimary, getLatestPublished, type Stage, waitUntil, waitUntilSettled } from './stage.ts';
 
 /** The effects of one switchover on the clients. */
-export interface Moved {
+export interface SwitchoverResult {
   /** Undefined if the run was stopped. */
   readonly outcome: string | undefined;
   readonly reason: string | undefined;
@@ -22,25 +22,28 @@ const states = ['AssessHealth', 'SwitchOver', 'CheckPromotion', 'PublishParamete
  * Moves the primary to the other Region. Waits until clients write there, or to the original primary if the run was
  * stopped early.
  */
-export const moveOnce = async (stage: Stage, { isStopped }: { readonly isStopped: boolean }): Promise<Moved> => {
+export const moveOnce = async (
+  stage: Stage,
+  { isStopped }: { readonly isStopped: boolean },
+): Promise<SwitchoverResult> => {
   const { world, scene, clients } = stage;
   const from = clients.map(({ acknowledged }) => acknowledged.length - 1);
-  const region = newest(stage)?.primaryRegion === scene.home ? scene.heir : scene.home;
+  const region = getLatestPublished(stage)?.primaryRegion === scene.home ? scene.heir : scene.home;
   const sfn = world.client(SFNClient, region);
   const begun = world.history.entries.length;
   const executionArn = await world.startExecution(region, { datastore: scene.datastore, mode: 'switchover' });
-  const fencedMs = isStopped ? await stopSomewhere(stage, { sfn, executionArn, begun }) : undefined;
+  const fencedMs = isStopped ? await stopAtRandomState(stage, { sfn, executionArn, begun }) : undefined;
   const end = async () => sfn.send(new DescribeExecutionCommand({ executionArn }));
   await waitUntil(`the end of ${executionArn}`, async () => (await end()).status !== 'RUNNING');
   const { outcome, reason } = JSON.parse((await end()).output ?? '{}');
-  await settled(stage);
+  await waitUntilSettled(stage);
   const writes = clients.map(({ acknowledged }, index) => acknowledged.slice(from[index]));
   return {
     outcome,
     reason,
     waitMs: largest(writes.flatMap((all) => all.map(({ at }, index) => at - (all[index - 1]?.at ?? at)))),
     writes: writes.flat().length,
-    lost: await lostOf(stage, writes.flat()),
+    lost: await countLostWrites(stage, writes.flat()),
     ...(fencedMs !== undefined && { fencedMs }),
   };
 };
@@ -52,7 +55,7 @@ interface Run {
   readonly begun: number;
 }
 
-const stopSomewhere = async (stage: Stage, { sfn, executionArn, begun }: Run): Promise<number> => {
+const stopAtRandomState = async (stage: Stage, { sfn, executionArn, begun }: Run): Promise<number> => {
   const { world, random } = stage;
   const state = states[Math.floor(random() * states.length)];
   const old = connectToPrimary(stage);
@@ -78,7 +81,7 @@ const stopSomewhere = async (stage: Stage, { sfn, executionArn, begun }: Run): P
 };
 
 /** Counts the acknowledged writes that are missing from the published primary. */
-const lostOf = async (
+const countLostWrites = async (
   stage: Stage,
   writes: readonly { readonly key: string; readonly value: string }[],
 ): Promise<number> => {

@@ -2,9 +2,9 @@ import { DescribeGlobalReplicationGroupsCommand, ElastiCacheClient } from '@aws-
 import { Redis } from 'ioredis';
 import config from '../../failover.config.ts';
 import { SessionClient } from '../../sandbox/drill/clients/session-client.ts';
-import { publishedIn } from '../../sandbox/drill/observe.ts';
-import { type Scene, sceneOf } from '../../sandbox/drill/scene.ts';
-import { until } from '../../sandbox/drill/until.ts';
+import { readPublishedEndpoints } from '../../sandbox/drill/observe.ts';
+import { pollUntil } from '../../sandbox/drill/poll-until.ts';
+import { type DrillScene, selectDrillScene } from '../../sandbox/drill/scene.ts';
 import { seededRandom } from '../../sandbox/world/options.ts';
 import { freshAssembly, startWorld, type World } from '../../sandbox/world.ts';
 
@@ -14,12 +14,12 @@ const secondMs = 1_000;
  * A step that takes longer than this is considered stuck, and the measurement fails. `Reconcile` needs up to two
  * minutes to complete the work of a stopped run.
  */
-const patienceMs = 300_000;
+const timeoutMs = 300_000;
 
 /** Real servers in two Regions, and two clients that write continuously. */
 export interface Stage {
   readonly world: World;
-  readonly scene: Scene;
+  readonly scene: DrillScene;
   readonly random: () => number;
   readonly clients: readonly SessionClient[];
 }
@@ -38,7 +38,7 @@ export const startStage = async (): Promise<Stage> => {
       elasticache: { promotionWritable: promotionMs, promotionVisible: promotionMs, promotionSettled: 0, resync: 500 },
     },
   });
-  const scene = sceneOf(config, 'switchover');
+  const scene = selectDrillScene(config, 'switchover');
   const random = seededRandom(1);
   const clients = ['first', 'second'].map((name) => writer({ world, scene, random }, name));
   return { world, scene, random, clients };
@@ -54,39 +54,39 @@ const writer = ({ world, scene, random }: Omit<Stage, 'clients'>, name: string):
     deadlineMs: secondMs,
     source: {
       target: () => {
-        const published = newest({ world, scene });
+        const published = getLatestPublished({ world, scene });
         return published?.primary === undefined ? undefined : { host: published.primary, port: published.port };
       },
       stop: () => {},
     },
-    addressOf: ({ host, port }) => world.redis.get(scene.datastore)?.addressFor(scene.clientsAt, host, port),
+    addressOf: ({ host, port }) => world.redis.get(scene.datastore)?.addressFor(scene.clientRegion, host, port),
     onChange: () => {},
   });
 
 /** Returns the published endpoint that clients follow: the one with the highest epoch across all Regions. */
-export const newest = ({ world, scene }: Pick<Stage, 'world' | 'scene'>) =>
-  Object.values(publishedIn(world, scene))
+export const getLatestPublished = ({ world, scene }: Pick<Stage, 'world' | 'scene'>) =>
+  Object.values(readPublishedEndpoints(world, scene))
     .filter((record) => record !== undefined)
     .sort((a, b) => b.epoch.counter - a.epoch.counter)[0];
 
 /** Opens a direct connection to the published primary. */
 export const connectToPrimary = ({ world, scene }: Stage): Redis => {
   const servers = world.redis.get(scene.datastore);
-  const host = servers?.names().get(newest({ world, scene })?.primary ?? '');
+  const host = servers?.names().get(getLatestPublished({ world, scene })?.primary ?? '');
   if (!servers || host === undefined) throw new Error('no primary is published');
   return new Redis({ host, port: servers.port });
 };
 
-export const waitUntil = async (what: string, holds: () => boolean | Promise<boolean>): Promise<void> => {
-  const end = performance.now() + patienceMs;
-  if (!(await until(holds, { isOver: () => performance.now() > end })))
+export const waitUntil = async (what: string, condition: () => boolean | Promise<boolean>): Promise<void> => {
+  const end = performance.now() + timeoutMs;
+  if (!(await pollUntil(condition, { isOver: () => performance.now() > end })))
     throw new Error(`timed out waiting for ${what}`);
 };
 
 /**
  * Waits until no change is in progress, all Regions agree on the primary and publish it, and both clients write to it.
  */
-export const settled = async ({ world, scene, clients }: Stage): Promise<void> => {
+export const waitUntilSettled = async ({ world, scene, clients }: Stage): Promise<void> => {
   const primaryIn = async (region: string): Promise<string | undefined> => {
     const elasticache = world.client(ElastiCacheClient, region);
     const { GlobalReplicationGroups: [group] = [] } = await elasticache.send(
@@ -102,12 +102,12 @@ export const settled = async ({ world, scene, clients }: Stage): Promise<void> =
   });
   await waitUntil('the primary to be published', async () => {
     const seen = await Promise.all([scene.home, scene.heir].map(primaryIn));
-    const published = Object.values(publishedIn(world, scene)).map((record) => record?.primaryRegion);
+    const published = Object.values(readPublishedEndpoints(world, scene)).map((record) => record?.primaryRegion);
     return seen[0] !== undefined && [...seen, ...published].every((primary) => primary === seen[0]);
   });
   const since = world.clock.now();
   await waitUntil('clients to resume writing', () => {
-    const published = newest({ world, scene });
+    const published = getLatestPublished({ world, scene });
     return clients.every(
       ({ last }) => last !== undefined && last.at > since + secondMs && last.host === published?.primary,
     );

@@ -10,5 +10,5 @@ export const readDnsTarget = (
 ): Promise<CallResult<string | undefined>> => {
   const world = session.world(session.config.regions[0] ?? '');
   const read = attempt(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
-  return session.inTime('Route 53', read);
+  return session.withTimeout('Route 53', read);
 };

@@ -21,21 +21,23 @@ const services = [
  * is not a URL.
  */
 export const describeEndpoints = async (): Promise<readonly string[]> => {
-  const configured = await Promise.all(services.map(async (service) => ({ service, url: await endpointOf(service) })));
-  return [...Map.groupBy(configured, ({ url }) => url)].flatMap(([url, those]) => {
+  const configured = await Promise.all(
+    services.map(async (service) => ({ service, url: await resolveServiceEndpoint(service) })),
+  );
+  return [...Map.groupBy(configured, ({ url }) => url)].flatMap(([url, group]) => {
     if (url === undefined) return [];
-    const setting = variables().find((name) => process.env[name] === url) ?? 'endpoint_url in the profile';
+    const setting = listEndpointVariables().find((name) => process.env[name] === url) ?? 'endpoint_url in the profile';
     if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
       throw new UsageError(`${setting}: expected a URL that begins with https:// or http://`);
     const calls =
-      those.length === services.length ? 'All calls' : `Calls to ${those.map(({ service }) => service).join(', ')}`;
+      group.length === services.length ? 'All calls' : `Calls to ${group.map(({ service }) => service).join(', ')}`;
     return [`${calls} go to ${new URL(url).origin}, as set by ${setting}.`];
   });
 };
 
 /** Points every SDK client in this process to one address, overriding the environment and the profile. */
 export const forceEndpoint = (address: string): void => {
-  for (const name of variables()) delete process.env[name];
+  for (const name of listEndpointVariables()) delete process.env[name];
   Object.assign(process.env, {
     AWS_ENDPOINT_URL: address,
     AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'false',
@@ -45,7 +47,7 @@ export const forceEndpoint = (address: string): void => {
   });
 };
 
-const variables = (): readonly string[] =>
+const listEndpointVariables = (): readonly string[] =>
   Object.keys(process.env)
     .filter((name) => name.startsWith('AWS_ENDPOINT_URL'))
     .sort();
@@ -54,7 +56,7 @@ const variables = (): readonly string[] =>
  * Resolves the endpoint through the SDK, so that the printed value matches what its clients use. The resolver needs
  * only the service ID.
  */
-export const endpointOf = async (serviceId: string): Promise<string | undefined> => {
+export const resolveServiceEndpoint = async (serviceId: string): Promise<string | undefined> => {
   const resolved: EndpointResolvedConfig = resolveEndpointConfig({ serviceId } as never);
   return resolved.serviceConfiguredEndpoint?.();
 };

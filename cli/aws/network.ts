@@ -7,7 +7,7 @@ import { getProfileName, parseKnownFiles } from '@smithy/core/config';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import type { Transport } from '../../functions/middleware/transport.ts';
 import { UsageError } from '../usage-error.ts';
-import { isExempt, type ProxySetting, proxyIn } from './proxy.ts';
+import { isExempt, type ProxySetting, parseProxySetting } from './proxy.ts';
 
 /** The proxy and TLS settings for connections to AWS. */
 interface Network {
@@ -17,12 +17,12 @@ interface Network {
 
 /** Returns the proxy and certificates that the AWS CLI would use. Throws `UsageError` if a setting is invalid. */
 export const readNetwork = async (): Promise<Network> => ({
-  proxy: proxyIn(process.env),
-  secureContext: await trustedCertificates(),
+  proxy: parseProxySetting(process.env),
+  secureContext: await loadCaBundle(),
 });
 
 /** Creates the HTTP transport for gdf's SDK clients. Timeouts shorter than `minMs` are raised to `minMs`. */
-export const transportOver = ({ proxy, secureContext }: Network, minMs: number): Transport => {
+export const createTransport = ({ proxy, secureContext }: Network, minMs: number): Transport => {
   // By default, Node tries each resolved address for 250 ms, which is too short for a distant Region.
   const autoSelectFamilyAttemptTimeout = Math.max(500, Math.round(minMs / 4));
   const options = { keepAlive: true, maxSockets: 50, autoSelectFamilyAttemptTimeout, secureContext };
@@ -32,39 +32,40 @@ export const transportOver = ({ proxy, secureContext }: Network, minMs: number):
     socketTimeout: Math.max(requestTimeout, minMs),
     throwOnRequestTimeout: true,
     // Each client gets its own agent, because destroying a client closes all of its agent's connections.
-    httpsAgent: proxy ? new Tunnel(proxy, options) : new Direct(options),
+    httpsAgent: proxy ? new TunnelAgent(proxy, options) : new DirectAgent(options),
   });
 };
 
 /**
  * As in the AWS CLI, a CA bundle replaces the default certificate authorities. Undefined if no bundle is configured.
  */
-const trustedCertificates = async (): Promise<SecureContext | undefined> => {
+const loadCaBundle = async (): Promise<SecureContext | undefined> => {
   const profile = getProfileName({});
   const [setting, file] = process.env.AWS_CA_BUNDLE
     ? ['AWS_CA_BUNDLE', process.env.AWS_CA_BUNDLE]
     : [`ca_bundle in the profile ${profile}`, (await parseKnownFiles({}))[profile]?.ca_bundle];
   if (!file) return undefined;
-  const unusable = (why: string): UsageError => new UsageError(`${setting}: ${why}; specify a PEM certificate file`);
+  const invalidBundle = (reason: string): UsageError =>
+    new UsageError(`${setting}: ${reason}; specify a PEM certificate file`);
   let ca: string;
   try {
     ca = readFileSync(file, 'utf8');
   } catch (error) {
-    throw unusable(`${file} cannot be read (${Object(error).code})`);
+    throw invalidBundle(`${file} cannot be read (${Object(error).code})`);
   }
-  if (!ca.includes('CERTIFICATE-----')) throw unusable(`${file} does not contain a certificate`);
+  if (!ca.includes('CERTIFICATE-----')) throw invalidBundle(`${file} does not contain a certificate`);
   return createSecureContext({ ca });
 };
 
-class Direct extends Agent {
+class DirectAgent extends Agent {
   override createConnection(...args: Parameters<Agent['createConnection']>): ReturnType<Agent['createConnection']> {
     const socket = super.createConnection(...args);
-    return socket && namingRejections(socket);
+    return socket && tagCertificateErrors(socket);
   }
 }
 
 /** Connects through the proxy, except to hosts listed in `NO_PROXY`. */
-class Tunnel extends HttpsProxyAgent<string> {
+class TunnelAgent extends HttpsProxyAgent<string> {
   private readonly setting: ProxySetting;
   private readonly tls: AgentOptions;
 
@@ -77,7 +78,7 @@ class Tunnel extends HttpsProxyAgent<string> {
   override async connect(request: ClientRequest, target: Parameters<HttpsProxyAgent<string>['connect']>[1]) {
     const options = Object.assign({}, this.tls, target);
     if (isExempt(this.setting, { host: target.host ?? '', port: target.port }))
-      return namingRejections(connect(options));
+      return tagCertificateErrors(connect(options));
     let status = 0;
     request.once('proxyConnect', ({ statusCode }) => {
       status = statusCode;
@@ -85,15 +86,19 @@ class Tunnel extends HttpsProxyAgent<string> {
     const socket = await super.connect(request, options).catch((cause: unknown) => {
       throw this.failure(`cannot be reached (${Object(cause).code ?? Object(cause).message})`, { cause });
     });
-    if (status === 200) return namingRejections(socket);
+    if (status === 200) return tagCertificateErrors(socket);
     // The library would pass the proxy's response to the SDK as if it came from AWS.
-    const answer = status === 407 ? 'requires authentication (407)' : `returned ${status} for ${target.host}`;
-    throw this.failure(answer, { $metadata: { httpStatusCode: status } });
+    const problem = status === 407 ? 'requires authentication (407)' : `returned ${status} for ${target.host}`;
+    throw this.failure(problem, { $metadata: { httpStatusCode: status } });
   }
 
   /** Never prints the proxy URL, which may contain a password. */
-  private failure(what: string, evidence: object): Error {
-    return Object.assign(new Error(`the proxy ${this.setting.url.host} ${what}`), { name: 'ProxyFailed' }, evidence);
+  private failure(description: string, evidence: object): Error {
+    return Object.assign(
+      new Error(`the proxy ${this.setting.url.host} ${description}`),
+      { name: 'ProxyFailed' },
+      evidence,
+    );
   }
 }
 
@@ -101,7 +106,7 @@ class Tunnel extends HttpsProxyAgent<string> {
  * Gives untrusted-certificate errors a distinct name, because the SDK preserves only the name and message of some
  * errors.
  */
-const namingRejections = <Socket extends Duplex>(socket: Socket): Socket =>
+const tagCertificateErrors = <Socket extends Duplex>(socket: Socket): Socket =>
   socket.prependOnceListener('error', (error) => {
     if (Object(socket).authorizationError) error.name = 'CertificateRejected';
   });

@@ -10,11 +10,11 @@ export interface ProxySetting {
  * Reads the proxy variables as the AWS CLI does: lowercase names take precedence, and the scheme defaults to HTTP.
  * Throws `UsageError` if the proxy URL is invalid. Pure.
  */
-export const proxyIn = (environment: NodeJS.ProcessEnv): ProxySetting | undefined => {
+export const parseProxySetting = (environment: NodeJS.ProcessEnv): ProxySetting | undefined => {
   const variable = environment.https_proxy === undefined ? 'HTTPS_PROXY' : 'https_proxy';
-  const written = environment[variable];
-  if (!written) return undefined;
-  const text = written.includes('://') ? written : `http://${written}`;
+  const value = environment[variable];
+  if (!value) return undefined;
+  const text = value.includes('://') ? value : `http://${value}`;
   if (!/^https?:/i.test(text) || !URL.canParse(text))
     throw new UsageError(`${variable}: expected the URL of an HTTP proxy, such as http://proxy.example.com:3128`);
   const exempt = (environment.no_proxy ?? environment.NO_PROXY ?? '').toLowerCase().split(',');

@@ -8,15 +8,15 @@ import { UsageError } from '../usage-error.ts';
  * The path at which a sandbox reports the configuration that it simulates. It cannot collide with an AWS call, because
  * it is not a valid bucket name.
  */
-export const playedPath = '/_sandbox/played';
+export const simulatedConfigPath = '/_sandbox/played';
 
 /** A sandbox modifies the configuration that it is given: it substitutes its own endpoints, and `--tls` enables TLS. */
-const Played = z.object({
+const SimulatedSetup = z.object({
   config: Config,
   /** The hash of the configuration before these changes. */
   written: z.string(),
 });
-export type Played = z.infer<typeof Played>;
+export type SimulatedSetup = z.infer<typeof SimulatedSetup>;
 
 export const sandboxAddress = (port = String(sandboxPort)): string => `http://127.0.0.1:${port}`;
 
@@ -24,8 +24,8 @@ export const sandboxAddress = (port = String(sandboxPort)): string => `http://12
  * Fetches the configuration that a sandbox simulates. Undefined if the response does not include it, as in version
  * 0.2.0. Throws `UsageError` if there is no response.
  */
-export const playedAt = async (address: string): Promise<Played | undefined> =>
-  Played.safeParse(await documentAt(address, playedPath)).data;
+export const fetchSimulatedSetup = async (address: string): Promise<SimulatedSetup | undefined> =>
+  SimulatedSetup.safeParse(await fetchJson(address, simulatedConfigPath)).data;
 
 /**
  * The path at which a sandbox serves a datastore's connection details. They replace the VPC's DNS, Amazon's certificate
@@ -42,18 +42,18 @@ const CacheAccess = z.object({
 export type CacheAccess = z.infer<typeof CacheAccess>;
 
 /** Throws `UsageError` if the sandbox does not provide the connection details. */
-export const cacheAccessAt = async (address: string, datastore: string): Promise<CacheAccess> => {
-  const { data } = CacheAccess.safeParse(await documentAt(address, cacheAccessPath(datastore)));
+export const fetchCacheAccess = async (address: string, datastore: string): Promise<CacheAccess> => {
+  const { data } = CacheAccess.safeParse(await fetchJson(address, cacheAccessPath(datastore)));
   if (data) return data;
   throw new UsageError(
     `the sandbox at ${address} is older than gdf, or does not simulate ${datastore}: restart it with ${gdf} sandbox up`,
   );
 };
 
-const documentAt = async (address: string, path: string): Promise<unknown> => {
+const fetchJson = async (address: string, path: string): Promise<unknown> => {
   try {
-    const answer = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(10_000) });
-    return parseJson(await answer.text());
+    const response = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(10_000) });
+    return parseJson(await response.text());
   } catch (cause) {
     const remedy = `start one with ${gdf} sandbox up, or specify its --port`;
     throw new UsageError(`no sandbox is responding at ${address}: ${remedy}`, { cause });

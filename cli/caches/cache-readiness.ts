@@ -1,39 +1,44 @@
 import { expiryWarning } from '../../functions/backups/advice/expiry.ts';
 import {
   describePass,
-  hasLasted,
+  hasPersisted,
   noBackup,
   settingsFindings,
   testFindings,
 } from '../../functions/backups/checks/findings.ts';
-import { unproven } from '../../functions/backups/checks/proof.ts';
-import { howToAllowTest, refugeFindings, refugeOf, subjectsOfRefuge } from '../../functions/backups/checks/refuge.ts';
-import { boundAt } from '../../functions/backups/contents.ts';
-import { clusterOrder } from '../../functions/backups/restore/create-cluster-request.ts';
-import { seenSince } from '../../functions/backups/restore/present.ts';
+import { unprovenFinding } from '../../functions/backups/checks/proof.ts';
+import {
+  describeTestBlocker,
+  getRecoveryRegion,
+  recoveryRegionFindings,
+  recoveryRegionSubjects,
+} from '../../functions/backups/checks/recovery-region.ts';
+import { getRemainingKeysBound } from '../../functions/backups/contents.ts';
+import { buildCreateRequest } from '../../functions/backups/restore/create-cluster-request.ts';
+import { getStateSinceBackup } from '../../functions/backups/restore/last-known-state.ts';
 import { changeWarnings } from '../../functions/backups/restore/warnings.ts';
-import { advice, machineName, partsOf, print } from '../../functions/contract/advice.ts';
-import { isTestedIn, spareIn } from '../../functions/contract/backup-clusters.ts';
+import { advice, adviceParts, machineName, print } from '../../functions/contract/advice.ts';
+import { getSpareId, isTestedInRegion } from '../../functions/contract/backup-clusters.ts';
 import { intervalMs } from '../../functions/contract/backups.ts';
 import type { Manifest } from '../../functions/contract/manifest.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreFinding } from '../../functions/contract/restore-checks.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
-import { isBlocking, nameOf } from '../../functions/problems/problem.ts';
+import { getAlertName, isBlocking } from '../../functions/problems/problem.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { ended } from '../../functions/shared/sentence.ts';
+import { withFullStop } from '../../functions/shared/sentence.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
-import { durationOf, hourMs } from '../../functions/shared/time.ts';
-import { type Reader, shownIn, typedIn } from '../audience.ts';
-import { lookAgain } from '../look-again.ts';
+import { formatDuration, hourMs } from '../../functions/shared/time.ts';
+import { formatAsInPage, formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import type { Conclusion, Finding, LastCheck, Row } from '../ready/readiness.ts';
+import { retryHint } from '../retry-hint.ts';
 import type { Session } from '../session.ts';
-import { type Line, placesOf, warning } from '../text.ts';
-import { clientsOfCache, isCacheServed, outageOf } from './cache-clients.ts';
-import { clusterInUse, seenClusters, viewOf } from './cache-clusters.ts';
-import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
+import { formatLocations, type Line, warning } from '../text.ts';
+import { describeCacheClients, findCacheOutage, isCacheWritable } from './cache-clients.ts';
+import { clusterInUse, findClusterView, listObservedClusters } from './cache-clusters.ts';
+import { type CacheRegion, type CacheState, isUnwatched, listUnreadRegions, regionInUse } from './read-cache.ts';
 
 /** Whether a Region could restore a cache. `checkedAt` is the time of the last `MeasureBackups` check. */
 interface CacheReadiness extends LastCheck<RestoreFinding> {
@@ -54,54 +59,63 @@ interface CacheReadiness extends LastCheck<RestoreFinding> {
  * Evaluates each Region that is configured to restore the cache or would have to. Backups, tests and clusters reflect
  * the current state. Everything else comes from the last check. Pure.
  */
-export const cacheReadiness = (reading: CacheReading): readonly CacheReadiness[] => {
-  const refuge = refugeOf(reading.cache, regionInUse(reading.regions));
-  return reading.regions.flatMap((each) => (each.backup || each.region === refuge ? [readinessIn(each, reading)] : []));
+export const evaluateCacheReadiness = (reading: CacheState): readonly CacheReadiness[] => {
+  const recoveryRegion = getRecoveryRegion(reading.cache, regionInUse(reading.regions));
+  return reading.regions.flatMap((each) =>
+    each.backup || each.region === recoveryRegion ? [evaluateRegion(each, reading)] : [],
+  );
 };
 
-const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness => {
+const evaluateRegion = (read: CacheRegion, reading: CacheState): CacheReadiness => {
   const { region, notes, backup, cluster } = read;
   const { deployment, name, cache, isUnproven, now } = reading;
   const inUse = clusterInUse(reading);
   // With a spare, the clients' Region is the first choice for a restore.
-  const isInUse = region === inUse?.region && spareIn(cache, region) === undefined;
+  const isInUse = region === inUse?.region && getSpareId(cache, region) === undefined;
   const { check, tests, spares } = { ...valueIfAnswered(notes) };
-  const noted = (check?.findings ?? []).filter((each) => {
+  const recordedFindings = (check?.findings ?? []).filter((each) => {
     if (each.subject === 'backup') return backup?.outcome !== 'answered';
-    if (subjectsOfRefuge.includes(each.subject)) return cluster.outcome !== 'answered' && each.subject === 'cluster';
+    if (recoveryRegionSubjects.includes(each.subject))
+      return cluster.outcome !== 'answered' && each.subject === 'cluster';
     // The cluster of a restore test always remains for a few minutes afterwards.
-    return each.subject !== 'testCluster' || hasLasted(each, now);
+    return each.subject !== 'testCluster' || hasPersisted(each, now);
   });
-  const tested =
-    tests && isTestedIn(cache, region) && !isInUse
+  const testResults =
+    tests && isTestedInRegion(cache, region) && !isInUse
       ? testFindings(tests, { deployment, name, cache, region, settings: check?.settings, now })
       : [];
   // A cluster that belongs to a running restore is not a blocker.
-  const clusters = seenClusters(reading)
+  const clusters = listObservedClusters(reading)
     .filter((each) => each.region === region)
     .map(({ id, found }) => ({ id, cluster: reading.run?.region === region ? undefined : valueIfAnswered(found) }));
   const isCopy = reading.follows !== undefined;
   const place = { deployment, name, cache, region, inUse, now, clusters, reported: spares, isCopy, isUnproven };
-  const ofRefuge = refugeFindings(place);
-  const untested = isUnproven && !isInUse ? [...tested.filter(isBlocking), unproven(deployment, name)] : tested;
-  const isNamed = ofRefuge.some(({ subject }) => subject === 'cluster');
-  const blocked = isNamed || isCertain(reading) ? howToAllowTest(place) : undefined;
-  const todo = blocked && isNamed ? 'A test cannot start while an existing cluster is blocking it.' : blocked;
+  const targetFindings = recoveryRegionFindings(place);
+  const untested =
+    isUnproven && !isInUse ? [...testResults.filter(isBlocking), unprovenFinding(deployment, name)] : testResults;
+  const hasClusterFinding = targetFindings.some(({ subject }) => subject === 'cluster');
+  const blocked = hasClusterFinding || isStateVerified(reading) ? describeTestBlocker(place) : undefined;
+  const todo = blocked && hasClusterFinding ? 'A test cannot start while an existing cluster is blocking it.' : blocked;
   // A datastore's copy has no clients, so missing settings do not matter.
-  const lacking = reading.follows === undefined ? settingsFindings(valueIfAnswered(backup), { cache, region }) : [];
+  const missingSettings =
+    reading.follows === undefined ? settingsFindings(valueIfAnswered(backup), { cache, region }) : [];
   const findings = [
-    ...ofRefuge,
-    ...onBackup(read, reading),
-    ...noted,
-    ...lacking,
-    ...onChanges(read, reading),
+    ...targetFindings,
+    ...backupFindings(read, reading),
+    ...recordedFindings,
+    ...missingSettings,
+    ...changeFindings(read, reading),
     ...untested.map((each) => (todo && !isBlocking(each) ? { ...each, todo } : each)),
   ].map((each) => ({
     ...withSafeTodo(each, reading),
     isBlocking: isBlocking(each),
   }));
-  const unread = onReads(read);
-  const failure = unread ?? onCheck(check?.checkedAt, now) ?? onLink(region, reading) ?? onWatch(read, reading);
+  const unread = findReadFailure(read);
+  const failure =
+    unread ??
+    findStaleCheck(check?.checkedAt, now) ??
+    findLinkFailure(region, reading) ??
+    findMonitoringFailure(read, reading);
   return {
     datastore: name,
     kind: 'backups',
@@ -118,7 +132,7 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
   };
 };
 
-const onReads = ({ notes, published, cluster, backup }: CacheRegion): string | undefined => {
+const findReadFailure = ({ notes, published, cluster, backup }: CacheRegion): string | undefined => {
   // If the cluster or the backups cannot be read, the last check is used instead.
   const needed = {
     journal: notes,
@@ -130,15 +144,15 @@ const onReads = ({ notes, published, cluster, backup }: CacheRegion): string | u
   )[0];
 };
 
-const isCertain = (reading: CacheReading): boolean =>
-  isCacheServed(reading) && unreadAmong(reading.regions).length === 0;
+const isStateVerified = (reading: CacheState): boolean =>
+  isCacheWritable(reading) && listUnreadRegions(reading.regions).length === 0;
 
 /**
  * Until gdf has verified otherwise, the blocking cluster may be the one that clients use or the last one that has the
  * data.
  */
-const withSafeTodo = (finding: RestoreFinding, reading: CacheReading): RestoreFinding => {
-  if (isCertain(reading) || !subjectsOfRefuge.includes(finding.subject)) return finding;
+const withSafeTodo = (finding: RestoreFinding, reading: CacheState): RestoreFinding => {
+  if (isStateVerified(reading) || !recoveryRegionSubjects.includes(finding.subject)) return finding;
   return {
     ...finding,
     todo: print(
@@ -149,52 +163,61 @@ const withSafeTodo = (finding: RestoreFinding, reading: CacheReading): RestoreFi
 };
 
 /** A Region that runs an earlier release has never run this check, which is not a failure. */
-const onCheck = (checkedAt: string | undefined, now: Date): string | undefined => {
+const findStaleCheck = (checkedAt: string | undefined, now: Date): string | undefined => {
   const ageMs = checkedAt === undefined ? 0 : now.getTime() - Date.parse(checkedAt);
-  return ageMs > 2 * hourMs ? `MeasureBackups has not run a check for ${durationOf(ageMs)}. Check its log.` : undefined;
+  return ageMs > 2 * hourMs
+    ? `MeasureBackups has not run a check for ${formatDuration(ageMs)}. Check its log.`
+    : undefined;
 };
 
 /** The active Region creates the backups, so it can detect whether the other Region is reachable. */
-const onLink = (region: Region, { regions }: CacheReading): string | undefined => {
-  const away = nameOf({ reason: 'StandbyAway', of: region });
-  const seenBy = regions.find(({ notes }) => valueIfAnswered(notes)?.differences?.includes(away))?.region;
-  return seenBy && `${seenBy} cannot reach this Region (StandbyAway), so new backups may not arrive`;
+const findLinkFailure = (region: Region, { regions }: CacheState): string | undefined => {
+  const standbyAwayName = getAlertName({ reason: 'StandbyAway', of: region });
+  const reportingRegion = regions.find(({ notes }) =>
+    valueIfAnswered(notes)?.differences?.includes(standbyAwayName),
+  )?.region;
+  return reportingRegion && `${reportingRegion} cannot reach this Region (StandbyAway), so new backups may not arrive`;
 };
 
 /** Only the recovery Region can report the loss of the active Region. */
-const onWatch = (read: CacheRegion, { follows, now }: CacheReading): string | undefined =>
+const findMonitoringFailure = (read: CacheRegion, { follows, now }: CacheState): string | undefined =>
   follows === undefined && isUnwatched(read, now)
     ? 'the caches-unwatched alarm is not OK, so this Region might not report an outage. See that alarm in the runbook.'
     : undefined;
 
 /** Finds changes to the cache since its latest backup that a restore would not reproduce. */
-const onChanges = ({ region, backup, notes }: CacheRegion, reading: CacheReading): readonly RestoreFinding[] => {
+const changeFindings = ({ region, backup, notes }: CacheRegion, reading: CacheState): readonly RestoreFinding[] => {
   const { cache, deployment, name } = reading;
   const manifest = valueIfAnswered(backup);
   // No setting depends on the bucket.
-  const order = manifest && clusterOrder({ manifest, bucket: '' }, { cache, region });
-  if (!manifest || !order) return [];
-  const present = { ...seenSince(manifest.dataFrom, valueIfAnswered(notes)?.check) };
+  const createRequest = manifest && buildCreateRequest({ manifest, bucket: '' }, { cache, region });
+  if (!manifest || !createRequest) return [];
+  const present = { ...getStateSinceBackup(manifest.dataFrom, valueIfAnswered(notes)?.check) };
   const todo = print(deployment, advice`Create a new backup: ${gdfCommand('backup', name)}`);
-  const noted = changeWarnings(order, { present, manifest }).filter(({ subject }) => subject !== 'nodeType');
-  return [...onNodeType(manifest, { region, reading }), ...noted].map((finding) => ({ ...finding, todo }));
+  const recordedFindings = changeWarnings(createRequest, { present, manifest }).filter(
+    ({ subject }) => subject !== 'nodeType',
+  );
+  return [...nodeTypeFindings(manifest, { region, reading }), ...recordedFindings].map((finding) => ({
+    ...finding,
+    todo,
+  }));
 };
 
 /** A restore keeps a larger node type only within the same family, and only after a check has observed it. */
-const onNodeType = (
+const nodeTypeFindings = (
   { nodeType: had }: Manifest,
-  { region, reading }: { readonly region: Region; readonly reading: CacheReading },
+  { region, reading }: { readonly region: Region; readonly reading: CacheState },
 ): readonly Omit<RestoreFinding, 'todo'>[] => {
   const inUse = clusterInUse(reading);
-  const present = inUse && viewOf(reading, inUse)?.nodeType;
+  const present = inUse && findClusterView(reading, inUse)?.nodeType;
   if (!present || !had || present === had || reading.cache.restore[region]?.nodeType !== undefined) return [];
   const detail = `The cache runs on ${present}, but its latest backup may be restored on ${had}`;
   return [{ reason: 'RestoreDiffers', subject: 'nodeType', detail }];
 };
 
-const onBackup = (
+const backupFindings = (
   { region, backup }: CacheRegion,
-  { deployment, name, cache, now }: CacheReading,
+  { deployment, name, cache, now }: CacheState,
 ): readonly RestoreFinding[] => {
   if (backup?.outcome !== 'answered') return [];
   if (!backup.value) return [noBackup(deployment, { name, region })];
@@ -217,38 +240,41 @@ const onBackup = (
  * A cache that is down can still be ready for a restore. An outage therefore does not affect the result, but it must be
  * shown. Pure.
  */
-export const outageLines = (reading: CacheReading, flags: string): readonly Line[] =>
-  outageOf(reading)
+export const outageLines = (reading: CacheState, flags: string): readonly Line[] =>
+  findCacheOutage(reading)
     ? [
-        { text: `${reading.name}: ${clientsOfCache(reading).detail}`, style: 'bad' },
+        { text: `${reading.name}: ${describeCacheClients(reading).detail}`, style: 'bad' },
         `  For the next step, run: ${gdf} status ${reading.name}${flags}`,
       ]
     : [];
 
 /** A backup can be restored even if its keys expire, so this warning does not affect the result. Pure. */
-export const expiryNotes = ({ good, cache, follows }: CacheReading): readonly string[] =>
+export const expiryNotes = ({ good, cache, follows }: CacheState): readonly string[] =>
   expiryWarning(good, { every: cache.every, isCopy: follows !== undefined });
 
 /**
  * The expiry warnings for a single cache. If expiry is unknown, this says so, because no output would look like good
  * news. Pure.
  */
-export const expiryLines = (reading: CacheReading): readonly Line[] => {
+export const expiryLines = (reading: CacheState): readonly Line[] => {
   const { name, good } = reading;
-  if (good && !boundAt(good, 0))
+  if (good && !getRemainingKeysBound(good, 0))
     return [`${name}: The cache does not report TTLs, so the number of keys that a restore would recover is unknown.`];
   return expiryNotes(reading).map((note, index) => (index === 0 ? warning(`${name}: ${note}`) : `  ${note}`));
 };
 
 /** A one-line summary of whether the caches are ready for a restore. Empty if there are no caches. Pure. */
-export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly Conclusion[] => {
+export const summariseCacheReadiness = (all: readonly CacheReadiness[]): readonly Conclusion[] => {
   const unready = all.filter(({ isReady, isUnread }) => !isReady && !isUnread);
-  if (unready.length > 0) return [{ state: 'unready', text: `Not ready for a restore: ${placesOf(unready)}.` }];
+  if (unready.length > 0) return [{ state: 'unready', text: `Not ready for a restore: ${formatLocations(unready)}.` }];
   const unread = all.filter(({ isUnread }) => isUnread);
-  if (unread.length > 0) return [{ state: 'unready', text: `Restore readiness is unknown: ${placesOf(unread)}.` }];
+  if (unread.length > 0)
+    return [{ state: 'unready', text: `Restore readiness is unknown: ${formatLocations(unread)}.` }];
   const unchecked = all.filter(({ checkedAt }) => checkedAt === undefined);
   if (unchecked.length > 0)
-    return [{ state: 'unconfirmed', text: `Restore readiness has not been checked yet: ${placesOf(unchecked)}.` }];
+    return [
+      { state: 'unconfirmed', text: `Restore readiness has not been checked yet: ${formatLocations(unchecked)}.` },
+    ];
   const names = [...new Set(all.flatMap(({ isUnproven, datastore }) => (isUnproven ? datastore : [])))];
   if (names.length > 0)
     return [{ state: 'unconfirmed', text: `Unproven until a restore test has loaded the data: ${names.join(', ')}.` }];
@@ -261,33 +287,38 @@ export const cacheReadinessRow = (
   { readiness, now }: { readonly readiness: CacheReadiness; readonly now: Date },
 ): Row => {
   const { datastore, region, checkedAt, findings, failure, dataFrom, lastPass, isInUse, isReady } = readiness;
-  const ago = (instant: string): string => durationOf(now.getTime() - Date.parse(instant));
-  const whenReady = isInUse ? 'clients use this Region' : 'no blockers for a restore';
-  const verdict = isReady ? whenReady : 'a restore would not work';
+  const ago = (instant: string): string => formatDuration(now.getTime() - Date.parse(instant));
+  const readyText = isInUse ? 'clients use this Region' : 'no blockers for a restore';
+  const verdict = isReady ? readyText : 'a restore would not work';
   const unchecked = isReady ? 'MeasureBackups has not run a check yet' : verdict;
   const head = checkedAt ? `${verdict} (last full check ${ago(checkedAt)} ago)` : unchecked;
   return {
     where: `${datastore} in ${region}`,
     state: isReady ? (checkedAt ? 'ready' : 'unconfirmed') : 'unready',
     text: failure ?? head,
-    notes: readiness.isUnread ? [lookAgain(`ready ${datastore}`, session.flags)] : [],
+    notes: readiness.isUnread ? [retryHint(`ready ${datastore}`, session.flags)] : [],
     facts: [
       ...(dataFrom === undefined ? [] : [`The latest backup is ${ago(dataFrom)} old.`]),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],
     findings: findings.map(({ reason, subject, detail, todo, isBlocking }) => ({
-      text: `${reason}: ${shownIn(session, storedAdvice(ended(detail)))}`,
+      text: `${reason}: ${formatAsInPage(session, storedAdvice(withFullStop(detail)))}`,
       isBlocking,
-      hints: [typedIn(session, storedAdvice(todo))],
+      hints: [formatForTerminal(session, storedAdvice(todo))],
       section: reason,
-      deletion: subject === 'cluster' || subject === 'test' ? deletionIn(session, todo) : undefined,
+      deletion: subject === 'cluster' || subject === 'test' ? findDeletionCommand(session, todo) : undefined,
     })),
   };
 };
 
-const deletionIn = (reader: Reader, todo: string): Finding['deletion'] => {
-  const commands = partsOf(storedAdvice(todo)).filter((part) => typeof part !== 'string');
+const findDeletionCommand = (reader: PrintOptions, todo: string): Finding['deletion'] => {
+  const commands = adviceParts(storedAdvice(todo)).filter((part) => typeof part !== 'string');
   const deletion = commands.find(({ value }) => value.startsWith('elasticache delete-'));
   const comparison = commands.find(({ kind }) => kind === 'gdf');
-  return deletion && { command: typedIn(reader, deletion), comparison: comparison && typedIn(reader, comparison) };
+  return (
+    deletion && {
+      command: formatForTerminal(reader, deletion),
+      comparison: comparison && formatForTerminal(reader, comparison),
+    }
+  );
 };

@@ -1,108 +1,118 @@
-import { isFree, type SeenCluster } from '../../functions/backups/advice/refuges.ts';
+import { type DescribedCluster, isFree } from '../../functions/backups/advice/restore-targets.ts';
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { describePass } from '../../functions/backups/checks/findings.ts';
 import { idIfNeeded } from '../../functions/backups/clusters.ts';
 import type { Lead } from '../../functions/paging/lead/lead.ts';
-import { namesPath } from '../../functions/paging/lead/reach.ts';
+import { declaresPath } from '../../functions/paging/lead/reach.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { durationOf } from '../../functions/shared/time.ts';
-import { clusterNamedBy } from '../../functions/state/named-cluster.ts';
+import { formatDuration } from '../../functions/shared/time.ts';
+import { getPublishedCluster } from '../../functions/state/named-cluster.ts';
 import { gdf } from '../programs.ts';
-import { doAllFollow, serviceData, serviceLines } from '../services/service-status.ts';
-import { leadLines, statusLead } from '../status/lead.ts';
-import { isSilent } from '../status/read-region.ts';
+import { areAllServicesCurrent, serviceData, serviceLines } from '../services/service-status.ts';
+import { buildStatusHeadline, formatHeadline } from '../status/headline.ts';
+import { isRegionUnreachable } from '../status/read-region.ts';
 import { indented, type Line, type Piece, table } from '../text.ts';
-import { clientsOfCache, isCacheServed, judgeCache, lossOf, outageOf, verdictOfCache } from './cache-clients.ts';
-import { seenClusters } from './cache-clusters.ts';
-import { adviceOf } from './cache-todo.ts';
-import { type CacheReading, type CacheRegion, isEdited, regionInUse } from './read-cache.ts';
+import {
+  describeCacheClients,
+  evaluateActiveCluster,
+  evaluateCacheClients,
+  findCacheOutage,
+  findOpenKeyLoss,
+  isCacheWritable,
+} from './cache-clients.ts';
+import { listObservedClusters } from './cache-clusters.ts';
+import { recommendCacheAction } from './cache-todo.ts';
+import { type CacheRegion, type CacheState, isEdited, regionInUse } from './read-cache.ts';
 
 /** Formats a cache's status: write availability, recommended actions, and one line per Region. Pure. */
-export const cacheStatusLines = (reading: CacheReading, flags: string): readonly Line[] => [
-  ...leadLines(reading.name, leadOfCache(reading, flags), reading.deployment),
-  ...waysHome(reading, flags).map((way) => `  If yours cannot, ${way}`),
+export const cacheStatusLines = (reading: CacheState, flags: string): readonly Line[] => [
+  ...formatHeadline(reading.name, buildCacheHeadline(reading, flags), reading.deployment),
+  ...failbackOptions(reading, flags).map((way) => `  If yours cannot, ${way}`),
   ...cacheDetailLines(reading),
   ...serviceLines(reading.services),
 ];
 
 /** The lines between the headline and the services. The overview repeats any text that is styled as a warning. Pure. */
-export const cacheDetailLines = (reading: CacheReading): readonly Line[] => {
+export const cacheDetailLines = (reading: CacheState): readonly Line[] => {
   const head = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'LATEST BACKUP', 'LAST RESTORE TEST'];
-  const rows = reading.regions.map((each) => rowOf(each, reading));
+  const rows = reading.regions.map((each) => toRow(each, reading));
   return ['', ...table(head, rows).map(indented)];
 };
 
 /** Builds the headline of a cache's status. Pure. */
-export const leadOfCache = (reading: CacheReading, flags: string): Lead => {
+export const buildCacheHeadline = (reading: CacheState, flags: string): Lead => {
   const subject = { ...reading, inUse: regionInUse(reading.regions) };
-  return statusLead({ ...verdictOfCache(reading), ...adviceOf(reading, flags) }, subject, {
+  return buildStatusHeadline({ ...evaluateCacheClients(reading), ...recommendCacheAction(reading, flags) }, subject, {
     flags,
     config: reading.deployment,
   });
 };
 
 /** Whether the exit status of `gdf status` is 0 for this cache. Pure. */
-export const isCacheWell = (reading: CacheReading): boolean => isCacheServed(reading) && doAllFollow(reading.services);
+export const isCacheHealthy = (reading: CacheState): boolean =>
+  isCacheWritable(reading) && areAllServicesCurrent(reading.services);
 
 /**
  * The failback options printed after the warning about missing connectivity. No check can detect an application that
  * cannot reach its cache.
  */
-export const waysHome = (reading: CacheReading, flags: string): readonly string[] => {
+export const failbackOptions = (reading: CacheState, flags: string): readonly string[] => {
   const { name, cache, regions } = reading;
   const { home } = cache;
-  const atHome = seenClusters(reading).filter(({ region }) => region === home);
-  const command = (how: string): string => `${gdf} restore ${name} ${how} --region ${home} --dry-run${flags}`;
+  const homeClusters = listObservedClusters(reading).filter(({ region }) => region === home);
+  const command = (mode: string): string => `${gdf} restore ${name} ${mode} --region ${home} --dry-run${flags}`;
   // An application without connectivity has not written to the recovery Region, so its old cluster may have the latest
   // data.
-  const ways = atHome.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
+  const options = homeClusters.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
     ? [`check what the cluster in ${home} still contains: ${command('--existing')}`]
-    : atHome.some(isFree) && cache.restore[home]
+    : homeClusters.some(isFree) && cache.restore[home]
       ? [`preview a failback: ${command('--fresh')}`]
       : [];
   // During an outage, the warning refers to the cutover that the next step proposes.
-  const isBusy = outageOf(reading) || reading.run;
-  return isBusy || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : ways;
+  const isBusy = findCacheOutage(reading) || reading.run;
+  return isBusy || declaresPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : options;
 };
 
 /**
  * The dry-run command that fails a cache back with its current data while its old cluster still exists in the home
  * Region. Pure.
  */
-export const freshMoveHome = (reading: CacheReading, flags: string): string | undefined => {
+export const freshFailbackCommand = (reading: CacheState, flags: string): string | undefined => {
   const { name, cache, regions, run } = reading;
   const { home } = cache;
-  const atHome = seenClusters(reading).filter(({ region }) => region === home);
-  const isAway = (regionInUse(regions) ?? home) !== home && !run && isCacheServed(reading);
-  return isAway && atHome.some(isFree) && atHome.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
+  const homeClusters = listObservedClusters(reading).filter(({ region }) => region === home);
+  const isAway = (regionInUse(regions) ?? home) !== home && !run && isCacheWritable(reading);
+  return isAway &&
+    homeClusters.some(isFree) &&
+    homeClusters.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
     ? `${gdf} restore ${name} --fresh --region ${home} --dry-run${flags}`
     : undefined;
 };
 
-const rowOf = (read: CacheRegion, { cache, now }: CacheReading): readonly Piece[] => {
+const toRow = (read: CacheRegion, { cache, now }: CacheState): readonly Piece[] => {
   const { region, cluster, both, published, notes, backup } = read;
-  if (isSilent(read)) return [region, { text: 'not responding', style: 'bad' }];
-  const own: readonly Piece[] = [
+  if (isRegionUnreachable(read)) return [region, { text: 'not responding', style: 'bad' }];
+  const commonCells: readonly Piece[] = [
     region,
-    both ? bothCell(both) : cell(cluster, (found) => found?.status ?? 'none'),
+    both ? clusterPairCell(both) : cell(cluster, (found) => found?.status ?? 'none'),
     isEdited(read)
       ? { text: 'not valid', style: 'bad' }
       : cell(published, (parameter) =>
-          parameter ? (idIfNeeded(cache, clusterNamedBy(cache, parameter)) ?? parameter.primaryRegion) : 'nothing',
+          parameter ? (idIfNeeded(cache, getPublishedCluster(cache, parameter)) ?? parameter.primaryRegion) : 'nothing',
         ),
   ];
-  if (!backup) return own;
+  if (!backup) return commonCells;
   return [
-    ...own,
+    ...commonCells,
     cell(backup, (found) =>
-      found ? `${durationOf(now.getTime() - Date.parse(found.dataFrom))} old` : { text: 'none', style: 'bad' },
+      found ? `${formatDuration(now.getTime() - Date.parse(found.dataFrom))} old` : { text: 'none', style: 'bad' },
     ),
     cell(notes, ({ tests: { passed, failed } }) => {
       const pass = passed && describePass(passed, now);
       if (failed)
         return {
-          text: `failed ${durationOf(now.getTime() - Date.parse(failed.at))} ago${pass ? `; ${pass}` : ''}`,
+          text: `failed ${formatDuration(now.getTime() - Date.parse(failed.at))} ago${pass ? `; ${pass}` : ''}`,
           style: 'bad',
         };
       return pass ?? 'never';
@@ -110,7 +120,7 @@ const rowOf = (read: CacheRegion, { cache, now }: CacheReading): readonly Piece[
   ];
 };
 
-const bothCell = (both: readonly SeenCluster[]): Piece => {
+const clusterPairCell = (both: readonly DescribedCluster[]): Piece => {
   if (both.some(({ found }) => found.outcome !== 'answered')) return { text: 'not read', style: 'warn' };
   const existing = both.filter((each) => !isFree(each));
   return existing.map(({ id, found }) => `${id} ${valueIfAnswered(found)?.status}`).join(', ') || 'none';
@@ -120,15 +130,15 @@ const cell = <T>(read: CallResult<T>, show: (value: T) => Piece): Piece =>
   read.outcome === 'answered' ? show(read.value) : { text: 'not read', style: 'warn' };
 
 /** A cache's status as JSON. It shares its main fields with a datastore's status, so that scripts can handle both. */
-export const cacheStatusData = (reading: CacheReading) => ({
+export const cacheStatusData = (reading: CacheState) => ({
   datastore: reading.name,
   kind: 'backups',
   readAt: reading.now.toISOString(),
-  clients: clientsOfCache(reading),
-  inUse: judgeCache(reading),
-  openLoss: lossOf(reading),
+  clients: describeCacheClients(reading),
+  inUse: evaluateActiveCluster(reading),
+  openLoss: findOpenKeyLoss(reading),
   runningRestore: reading.run,
-  canAllWrite: isCacheWell(reading),
+  canAllWrite: isCacheHealthy(reading),
   services: serviceData(reading.services),
   regions: reading.regions.map(({ region, cluster, both, published, notes, backup }) => ({
     region,

@@ -4,29 +4,29 @@ import { parameters } from '../../functions/aws/parameters.ts';
 import { restores } from '../../functions/aws/restores.ts';
 import type { ClusterView, RestoreExecution, Restores } from '../../functions/backup-ports.ts';
 import { unlessSuperseded } from '../../functions/backups/advice/next-step.ts';
-import { chooseRefuge, type SeenCluster } from '../../functions/backups/advice/refuges.ts';
-import type { CacheHere } from '../../functions/backups/catalog.ts';
+import { chooseRestoreTarget, type DescribedCluster } from '../../functions/backups/advice/restore-targets.ts';
+import type { LocalCache } from '../../functions/backups/catalog.ts';
 import type { FoundBackup } from '../../functions/backups/choose-backup.ts';
-import { doubtingLeftClusters, newestBackup } from '../../functions/backups/choose-backup.ts';
-import { isSame } from '../../functions/backups/clusters.ts';
+import { findLatestGoodBackup, markAbandonedClusterBackups } from '../../functions/backups/choose-backup.ts';
+import { isSameCluster } from '../../functions/backups/clusters.ts';
+import { readIsUnproven } from '../../functions/backups/io/proof.ts';
+import { readBackups } from '../../functions/backups/io/read-backups.ts';
 import {
-  holderOf,
   readLastCheck,
   readLastPublished,
   readLastTests,
   readLosses,
-} from '../../functions/backups/io/notes.ts';
-import { readIsUnproven } from '../../functions/backups/io/proof.ts';
-import { readBackups } from '../../functions/backups/io/read-backups.ts';
-import { askingOnce, readRunOrStopped } from '../../functions/backups/io/runs.ts';
+  toClusterHolder,
+} from '../../functions/backups/io/records.ts';
+import { memoiseRestoreLists, readRunOrStopped } from '../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../functions/backups/io/spares.ts';
-import { subjectOf } from '../../functions/backups/subject.ts';
-import { type Cluster, datastoreBehind, idsIn } from '../../functions/contract/backup-clusters.ts';
+import { getBackedUpEntry } from '../../functions/backups/subject.ts';
+import { type Cluster, clusterIdsInRegion, findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { type Deployment, namesIn } from '../../functions/contract/deployment.ts';
+import { type Deployment, deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Outage } from '../../functions/contract/journal.ts';
-import { traitsOf } from '../../functions/contract/kinds.ts';
+import { getKindTraits } from '../../functions/contract/kinds.ts';
 import type { Loss } from '../../functions/contract/lineage.ts';
 import type { Manifest } from '../../functions/contract/manifest.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
@@ -34,20 +34,20 @@ import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreCheck } from '../../functions/contract/restore-checks.ts';
 import type { AlarmView, CallResult } from '../../functions/ports.ts';
 import { hasForeignHost } from '../../functions/publication/edits.ts';
-import type { PlacedState } from '../../functions/restart/service-state.ts';
+import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
-import { clusterNamedBy } from '../../functions/state/named-cluster.ts';
+import { getPublishedCluster } from '../../functions/state/named-cluster.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { highestOf, isEncrypted, isGarbled, targetOf } from '../../functions/state/published-parameter.ts';
-import { journalIn } from '../aws/journal-in.ts';
-import { askInTime } from '../aws/reach-aws.ts';
-import { datastoresNamed, type Named, subjectNamed } from '../datastores.ts';
-import { readServices, statesOf } from '../services/read-services.ts';
+import { getTargetHost, isEncrypted, isGarbled, withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import { openRegionJournal } from '../aws/region-journal.ts';
+import { type NamedDatastore, resolveSubject, selectDatastores } from '../datastores.ts';
+import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 import type { Connection, Session } from '../session.ts';
 
-interface Notes {
+interface JournalRecords {
   readonly outage: Outage | undefined;
   readonly tests: LastTests;
   readonly check: RestoreCheck | undefined;
@@ -67,16 +67,16 @@ export interface CacheRegion {
   /** With a spare, this is the active cluster, or otherwise the cluster that a restore in this Region would use. */
   readonly cluster: CallResult<ClusterView | undefined>;
   /** Both clusters, if the Region has a spare. */
-  readonly both?: readonly SeenCluster[];
+  readonly both?: readonly DescribedCluster[];
   readonly published: PublishedResult;
-  readonly notes: CallResult<Notes>;
+  readonly notes: CallResult<JournalRecords>;
   /** The state of the `caches-unwatched` alarm, if it exists. */
   readonly watchAlarm?: AlarmView['state'] | 'unread' | undefined;
   /** The latest complete backup. Absent if the Region is not configured for restores. */
   readonly backup?: CallResult<Manifest | undefined>;
 }
 
-export interface CacheReading {
+export interface CacheState {
   readonly deployment: Deployment;
   readonly name: string;
   readonly cache: BackedUpCache;
@@ -92,11 +92,11 @@ export interface CacheReading {
   /** If no restore is running, the latest one that was stopped recently. */
   readonly stopped: RestoreExecution | undefined;
   readonly now: Date;
-  readonly services?: readonly PlacedState[];
+  readonly services?: readonly RegionalServiceState[];
 }
 
 /** The caches that a command shows, and whether they affect its exit status. */
-export interface Caches {
+export interface CacheSelection {
   readonly shown: readonly [string, BackedUpCache][];
   readonly doCount: boolean;
 }
@@ -106,40 +106,45 @@ export interface Caches {
  * `UsageError` for an unknown name. Existing scripts expect only datastores, so the JSON output and the exit status
  * include caches only on request.
  */
-export const subjectsNamed = (
+export const selectSubjects = (
   config: Config,
-  typed: string | undefined,
-  asked: Pick<Connection, 'output'> & { readonly caches?: true },
-): { readonly datastores: readonly Named[]; readonly caches: Caches } => {
+  requestedName: string | undefined,
+  options: Pick<Connection, 'output'> & { readonly caches?: true },
+): { readonly datastores: readonly NamedDatastore[]; readonly caches: CacheSelection } => {
   const all = Object.entries(config.backups ?? {});
-  if (all.length === 0) return { datastores: datastoresNamed(config, typed), caches: { shown: [], doCount: false } };
-  const name = typed && subjectNamed(config, typed).name;
+  if (all.length === 0)
+    return { datastores: selectDatastores(config, requestedName), caches: { shown: [], doCount: false } };
+  const name = requestedName && resolveSubject(config, requestedName).name;
   const isWanted = ([each]: readonly [string, unknown]): boolean => name === undefined || each === name;
   const datastores = Object.entries(config.datastores).filter(isWanted);
-  const doCount = asked.caches === true || datastores.length === 0;
-  return { datastores, caches: { shown: doCount || asked.output === 'text' ? all.filter(isWanted) : [], doCount } };
+  const doCount = options.caches === true || datastores.length === 0;
+  return { datastores, caches: { shown: doCount || options.output === 'text' ? all.filter(isWanted) : [], doCount } };
 };
 
 /** Reads a cache's state from both Regions concurrently. Read-only, never rejects, and returns within `--timeout`. */
 export const readCache = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],
-  runs: Restores = restoresOf(session),
-): Promise<CacheReading> => {
+  runs: Restores = createRestoreLister(session),
+): Promise<CacheState> => {
   // The S3 client is slow to load and is not needed unless `backups` is configured.
   const { objects } = await import('../../functions/aws/objects.ts');
   const readRegion = async (region: Region) => {
     const world = session.world(region);
-    const read = <T>(ask: () => Promise<T>) => askInTime(session, region, ask);
+    const read = <T>(call: () => Promise<T>) => callWithTimeout(session, region, call);
     const [seen, published, notes, alarms, backups, unproven] = await Promise.all([
       Promise.all(
-        idsIn(cache, region).map(async (id) => ({ region, id, found: await read(() => clusters(world).read(id)) })),
+        clusterIdsInRegion(cache, region).map(async (id) => ({
+          region,
+          id,
+          found: await read(() => clusters(world).read(id)),
+        })),
       ),
       readParameter(session, { region, name }),
-      read(() => readNotes(session, { here: region, name, cache })),
-      session.inTime(
+      read(() => readJournalRecords(session, { here: region, name, cache })),
+      session.withTimeout(
         region,
-        monitoring(world).readAlarms(region, [namesIn(session.config).operationAlarm('caches-unwatched')]),
+        monitoring(world).readAlarms(region, [deploymentNames(session.config).operationAlarm('caches-unwatched')]),
       ),
       read(() => readBackups({ objects: objects(world) }, world.settings, name)),
       read(() => readIsUnproven({ objects: objects(world) }, world.settings, name)),
@@ -152,13 +157,14 @@ export const readCache = async (
     readRunOrStopped(runs, { name, regions: Object.keys(cache.replicationGroups) }),
     readServices(session, cache),
   ]);
-  const inUse = highestOf(read.map(({ published }) => valueIfAnswered(published)));
+  const inUse = withHighestEpoch(read.map(({ published }) => valueIfAnswered(published)));
   const stopped = unlessSuperseded(lastStopped, inUse?.promotedAt);
-  const goodOf = (found: readonly FoundBackup[]) => newestBackup(doubtingLeftClusters(found, inUse))?.manifest;
-  const good = goodOf(read.flatMap(({ backups }) => valueIfAnswered(backups) ?? []));
+  const findLastGood = (found: readonly FoundBackup[]) =>
+    findLatestGoodBackup(markAbandonedClusterBackups(found, inUse))?.manifest;
+  const good = findLastGood(read.flatMap(({ backups }) => valueIfAnswered(backups) ?? []));
   const regions = read.map(({ backups, seen, notes, isProven: _, ...others }): CacheRegion => {
     const { id, found } =
-      seen.find((each) => isSame(inUse && clusterNamedBy(cache, inUse), each)) ?? chooseRefuge(seen);
+      seen.find((each) => isSameCluster(inUse && getPublishedCluster(cache, inUse), each)) ?? chooseRestoreTarget(seen);
     return {
       ...others,
       cluster: found,
@@ -168,13 +174,13 @@ export const readCache = async (
           ? { ...notes, value: { ...notes.value, losses: notes.value.losses.get(id) ?? [] } }
           : notes,
       ...(cache.restore[others.region] && {
-        backup: backups.outcome === 'answered' ? { ...backups, value: goodOf(backups.value) } : backups,
+        backup: backups.outcome === 'answered' ? { ...backups, value: findLastGood(backups.value) } : backups,
       }),
     };
   });
-  const follows = datastoreBehind(session.config, cache);
-  const services = statesOf(listed, regions);
-  const isUnproven = traitsOf(cache).needsProof && !read.some(({ isProven }) => isProven);
+  const follows = findBackedUpDatastore(session.config, cache);
+  const services = evaluateServiceStates(listed, regions);
+  const isUnproven = getKindTraits(cache).needsProof && !read.some(({ isProven }) => isProven);
   return {
     deployment: session.config,
     name,
@@ -191,17 +197,17 @@ export const readCache = async (
 };
 
 /** Lists running and recently stopped restores. The result is shared by all caches that are read together. */
-export const restoresOf = (session: Session): Restores =>
-  askingOnce({
-    list: (region, status) => session.inTime(region, restores(session.world(region)).list(region, status)),
+export const createRestoreLister = (session: Session): Restores =>
+  memoiseRestoreLists({
+    list: (region, status) => session.withTimeout(region, restores(session.world(region)).list(region, status)),
   });
 
 /** The Region that the highest epoch points clients to. Undefined if no parameter could be read. Pure. */
 export const regionInUse = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
-  highestOf(regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
+  withHighestEpoch(regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
 
 /** Lists the Regions in which at least one read failed. Pure. */
-export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] =>
+export const listUnreadRegions = (regions: readonly CacheRegion[]): readonly Region[] =>
   regions.flatMap(({ region, cluster, published, notes, backup, watchAlarm }) =>
     watchAlarm === 'unread' || [cluster, published, notes, backup].some((read) => read && read.outcome !== 'answered')
       ? region
@@ -211,7 +217,7 @@ export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] 
 /** Whether a Region's parameter contains invalid text or a host outside ElastiCache. Pure. */
 export const isEdited = ({ published, notes }: CacheRegion): boolean => {
   const [parameter, confirmed] = [valueIfAnswered(published), valueIfAnswered(notes)?.confirmed];
-  if (parameter) return hasForeignHost(parameter, confirmed && targetOf(confirmed));
+  if (parameter) return hasForeignHost(parameter, confirmed && getTargetHost(confirmed));
   // The functions cannot repair a SecureString, so the operator must not be told to wait for a repair.
   return isGarbled(published) && !isEncrypted(published);
 };
@@ -241,20 +247,23 @@ export const readParameters = (
 /** A datastore's copy has no clients, even if an earlier release published an endpoint for it. */
 const readParameter = async (
   session: Session,
-  where: { readonly region: Region; readonly name: string },
+  location: { readonly region: Region; readonly name: string },
 ): Promise<PublishedResult> => {
-  const { region, name } = where;
-  const read = await session.inTime(region, readPublishedIn({ parameters: parameters(session.world(region)) }, where));
-  const isCopy = subjectOf({ config: session.config, region }, name).kind === 'copy';
+  const { region, name } = location;
+  const read = await session.withTimeout(
+    region,
+    readPublishedIn({ parameters: parameters(session.world(region)) }, location),
+  );
+  const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
   return isCopy && read.outcome === 'answered' ? { outcome: 'answered', value: undefined } : read;
 };
 
-const readNotes = async (
+const readJournalRecords = async (
   session: Session,
-  subject: CacheHere,
-): Promise<Omit<Notes, 'losses'> & { readonly losses: ReadonlyMap<string, readonly Loss[]> }> => {
+  subject: LocalCache,
+): Promise<Omit<JournalRecords, 'losses'> & { readonly losses: ReadonlyMap<string, readonly Loss[]> }> => {
   const { here: region, name, cache } = subject;
-  const journal = await journalIn(session, region);
+  const journal = await openRegionJournal(session, region);
   const [{ outage }, tests, check, memory, spares, confirmed, ...byId] = await Promise.all([
     journal.readIncident(name),
     readLastTests(journal, name),
@@ -262,11 +271,13 @@ const readNotes = async (
     journal.readReconcile(name),
     readReportedSpares(journal, subject),
     readLastPublished(journal, name),
-    ...idsIn(cache, region).map(async (id) => [id, await readLosses(journal, holderOf(subject, id))] as const),
+    ...clusterIdsInRegion(cache, region).map(
+      async (id) => [id, await readLosses(journal, toClusterHolder(subject, id))] as const,
+    ),
   ]);
   const losses = new Map(byId);
   const differences = (memory?.standing ?? []).flatMap(({ reason, firstSeenAt }) => (firstSeenAt ? reason : []));
-  const isCopy = subjectOf({ config: session.config, region }, name).kind === 'copy';
+  const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
   return isCopy
     ? { outage: undefined, tests, check, losses }
     : { outage, tests, check, losses, differences, spares, confirmed };

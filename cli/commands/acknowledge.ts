@@ -13,7 +13,7 @@ export const acknowledge = command('acknowledge', {
   .addOption(dryRunOption())
   .action(async (name, { by, reason, ...options }) => {
     const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');
-    const { personNamed } = await import('../operator/person.ts');
+    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
     const statement = { by: await personNamed(by), ...(reason !== undefined && { reason }) };
     process.exitCode = await acknowledgePromotion(options, { name, ...statement });
   });

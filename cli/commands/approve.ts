@@ -1,5 +1,5 @@
 import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
-import { dialogueHere } from '../runs/dialogue.ts';
+import { createPrompter } from '../runs/prompts.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const approve = command('approve', {
@@ -25,11 +25,15 @@ export const approve = command('approve', {
   .action(async (name, { by, all, ...options }) => {
     if (all && name !== undefined)
       throw new UsageError(`--all applies to all datastores: omit either ${name} or --all`);
-    const { personNamed } = await import('../operator/person.ts');
+    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
     const { openSession } = await import('../session.ts');
-    const answer = { ...options, by: await personNamed(by) };
+    const response = { ...options, by: await personNamed(by) };
     const session = await openSession(options);
     process.exitCode = all
-      ? await (await import('../operator/answer-all.ts')).answerAll(session, answer, dialogueHere(options))
-      : await (await import('../operator/answer-question.ts')).answerQuestion(session, answer, name);
+      ? await (await import('../operator/respond-to-all.ts')).respondToAllRequests(
+          session,
+          response,
+          createPrompter(options),
+        )
+      : await (await import('../operator/respond-to-request.ts')).respondToRequest(session, response, name);
   });

@@ -1,6 +1,6 @@
-import { passing } from '../options.ts';
+import { passthroughCommand } from '../options.ts';
 
-export const drill = passing('drill', {
+export const drill = passthroughCommand('drill', {
   summary: 'simulate a Region outage and watch the failover',
   examples: [
     'gdf drill --seed 1',

@@ -1,5 +1,5 @@
 import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
-import { checkAnswerable, dialogueHere } from '../runs/dialogue.ts';
+import { assertInteractive, createPrompter } from '../runs/prompts.ts';
 
 export const evacuate = command('evacuate', {
   summary: 'move all primaries out of a Region',
@@ -27,8 +27,8 @@ export const evacuate = command('evacuate', {
   .addOption(dryRunOption())
   .addOption(yesOption())
   .action(async (from, names, options) => {
-    checkAnswerable(options.yes ?? options.dryRun);
+    assertInteractive(options.yes ?? options.dryRun);
     const { evacuate } = await import('../evacuate/evacuate.ts');
     const { openSession } = await import('../session.ts');
-    process.exitCode = await evacuate(await openSession(options), { ...options, from, names }, dialogueHere(options));
+    process.exitCode = await evacuate(await openSession(options), { ...options, from, names }, createPrompter(options));
   });

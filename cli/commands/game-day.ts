@@ -20,8 +20,8 @@ export const gameDay = command('game-day', {
   .addOption(dryRunOption())
   .addOption(yesOption())
   .action(async (name, { outage, soak, reason, by, ...options }) => {
-    const { holdGameDay } = await import('../runs/hold-game-day.ts');
-    const { personNamed } = await import('../operator/person.ts');
+    const { runGameDay: holdGameDay } = await import('../runs/run-game-day.ts');
+    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
     const requestedBy = outage && !options.dryRun ? await personNamed(by) : by;
     process.exitCode = await holdGameDay({ ...options, request: { outage, soak, reason, requestedBy } }, name);
   });

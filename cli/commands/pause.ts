@@ -17,9 +17,9 @@ export const pause = command('pause', {
   .option('--region <region>', 'pause only this Region')
   .addOption(dryRunOption())
   .action(async (name, { until, reason, by, ...options }) => {
-    const { turnSwitch } = await import('../operator/turn-switch.ts');
-    const { instantOf } = await import('../operator/until.ts');
-    const { personNamed } = await import('../operator/person.ts');
+    const { setAutomationSwitch: turnSwitch } = await import('../operator/set-switch.ts');
+    const { parseUntil: instantOf } = await import('../operator/until.ts');
+    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
     const to = {
       automation: 'off' as const,
       ...(reason !== undefined && { reason }),

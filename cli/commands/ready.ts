@@ -15,7 +15,7 @@ export const ready = command('ready', {
   .action(async (name, { page, by, ...options }) => {
     if (page) {
       const { testPaging } = await import('../ready/test-paging.ts');
-      const { personNamed } = await import('../operator/person.ts');
+      const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
       process.exitCode = await testPaging(options, by === undefined ? by : await personNamed(by));
       return;
     }

@@ -54,7 +54,7 @@ export const restore = command('restore', {
   .option('--by <name>', 'your name')
   .addOption(dryRunOption())
   .addOption(yesOption())
-  .action(async (names, given) => {
+  .action(async (names, parsedOptions) => {
     const {
       backup,
       empty,
@@ -67,7 +67,7 @@ export const restore = command('restore', {
       reason,
       by: requestedBy,
       ...rest
-    } = given;
+    } = parsedOptions;
     const request = { backup, empty, clusterId, nodeType, existing, accept, keepClients, test, reason, requestedBy };
     const options = { ...rest, request };
     if (options.all || names.length > 1) {

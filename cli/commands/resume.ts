@@ -11,6 +11,6 @@ export const resume = command('resume', {
   .option('--region <region>', 'resume only this Region')
   .addOption(dryRunOption())
   .action(async (name, options) => {
-    const { turnSwitch } = await import('../operator/turn-switch.ts');
+    const { setAutomationSwitch: turnSwitch } = await import('../operator/set-switch.ts');
     process.exitCode = await turnSwitch(options, { name, to: undefined });
   });

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { command } from '../options.ts';
 
-const watchEveryMs = 5000;
+const watchIntervalMs = 5000;
 
 export const status = command('status', {
   summary: 'show write availability and recommended actions',
@@ -14,13 +14,13 @@ export const status = command('status', {
 })
   .argument('[datastore]', 'show details for this datastore or backed-up cache')
   .option('--caches', 'include backed-up caches in the exit status and the JSON output')
-  .option('--watch', `refresh every ${watchEveryMs / 1000} s until you press Ctrl-C`)
+  .option('--watch', `refresh every ${watchIntervalMs / 1000} s until you press Ctrl-C`)
   .action(async (name, options) => {
     const { showStatus } = await import('../status/show-status.ts');
     const show = await showStatus(options, name);
     process.exitCode = await show();
     while (options.watch) {
-      await setTimeout(watchEveryMs);
+      await setTimeout(watchIntervalMs);
       process.exitCode = await show();
     }
   });

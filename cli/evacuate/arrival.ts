@@ -1,12 +1,12 @@
 import type { Region } from '../../functions/contract/region.ts';
-import { withTrueViews } from '../../functions/health/signs-of-probes.ts';
-import { theDatastore } from '../datastores.ts';
-import { paced, pause } from '../in-turns.ts';
-import { doAllFollow } from '../services/service-status.ts';
+import { withCorrectedViews } from '../../functions/health/probe-signals.ts';
+import { mapPaced, pause } from '../concurrency.ts';
+import { resolveDatastore } from '../datastores.ts';
+import { areAllServicesCurrent } from '../services/service-status.ts';
 import type { Session } from '../session.ts';
-import { type Clients, clientsOf, ofRecord } from '../status/clients.ts';
+import { type ClientSummary, evaluateDnsRecord, summariseClients } from '../status/clients.ts';
 import { readStatus, type Status } from '../status/read-status.ts';
-import { hasLeft, primariesIn } from './datastore-state.ts';
+import { hasLeft, listReportedPrimaries } from './datastore-state.ts';
 
 /** The location of a datastore's primary after an evacuation, regardless of what moved it. */
 export interface Arrival {
@@ -14,11 +14,11 @@ export interface Arrival {
   readonly primaries: readonly Region[];
   readonly hasLeft: boolean;
   /** Write availability, as reported by `gdf status`. */
-  readonly clients: Clients;
+  readonly clients: ClientSummary;
   /** Whether clients that read the parameter can write, regardless of DNS. */
-  readonly byParameter: Clients['state'];
+  readonly byParameter: ClientSummary['state'];
   /** Set unless the DNS record is known to point to the published primary. */
-  readonly byRecord: Clients['state'] | undefined;
+  readonly byRecord: ClientSummary['state'] | undefined;
   /** Set if some of its ECS services have not picked up the new endpoint yet. The evacuation does not wait for them. */
   readonly isRestarting?: true;
 }
@@ -27,8 +27,8 @@ export interface Arrival {
 const msPerRead = 300;
 
 /** Write availability comes from the `Probe` checks, which can be two minutes apart. */
-const arrivesWithinMs = 130_000;
-const againMs = 5000;
+const arrivalTimeoutMs = 130_000;
+const pollIntervalMs = 5000;
 
 /**
  * Reads the location of each datastore. A datastore that has just moved is polled until a check shows that its clients
@@ -45,14 +45,14 @@ export const readArrivals = async (
 ): Promise<readonly Arrival[]> => {
   const arrivals = new Map<string, Arrival>();
   const read = (items: readonly string[]) =>
-    paced(session, { items, ms: msPerRead }, async (name) => {
-      arrivals.set(name, arrivalOf(await readStatus(session, ...theDatastore(session.config, name)), from));
+    mapPaced(session, { items, ms: msPerRead }, async (name) => {
+      arrivals.set(name, toArrival(await readStatus(session, ...resolveDatastore(session.config, name)), from));
     });
   const unsettled = () => moved.filter((name) => isSettling(arrivals.get(name), from));
   await read(names);
   if (unsettled().length > 0) onWaiting();
-  for (const end = Date.now() + arrivesWithinMs; unsettled().length > 0 && Date.now() < end; await read(unsettled()))
-    await pause(session, againMs);
+  for (const end = Date.now() + arrivalTimeoutMs; unsettled().length > 0 && Date.now() < end; await read(unsettled()))
+    await pause(session, pollIntervalMs);
   return names.flatMap((name) => arrivals.get(name) ?? []);
 };
 
@@ -61,17 +61,17 @@ const isSettling = (arrival: Arrival | undefined, from: Region): boolean =>
   arrival?.primaries.some((primary) => primary !== from) === true &&
   !(arrival.hasLeft && arrival.byParameter === 'served');
 
-const arrivalOf = (status: Status, from: Region): Arrival => {
+const toArrival = (status: Status, from: Region): Arrival => {
   const { record: _record, ...withoutRecord } = status;
-  const primaries = primariesIn(withTrueViews(status.regions, status.readAt).map(({ group }) => group));
+  const primaries = listReportedPrimaries(withCorrectedViews(status.regions, status.readAt).map(({ group }) => group));
   return {
     name: status.name,
     primaries,
     hasLeft: hasLeft(from, primaries),
-    clients: clientsOf(status),
-    byParameter: clientsOf(withoutRecord).state,
-    byRecord: ofRecord(status)?.state,
-    ...(!doAllFollow(status.services) && { isRestarting: true }),
+    clients: summariseClients(status),
+    byParameter: summariseClients(withoutRecord).state,
+    byRecord: evaluateDnsRecord(status)?.state,
+    ...(!areAllServicesCurrent(status.services) && { isRestarting: true }),
   };
 };
 

@@ -1,8 +1,8 @@
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult, GroupView } from '../../functions/ports.ts';
-import type { Subject } from '../../functions/state/observation.ts';
-import { primaryIn } from '../../functions/state/roles.ts';
-import type { Order } from './order.ts';
+import type { DatastoreContext } from '../../functions/state/observation.ts';
+import { getReportedPrimary } from '../../functions/state/roles.ts';
+import type { EvacuationRequest } from './request.ts';
 
 /** A run in progress that holds a datastore's lock. */
 export interface OpenRun {
@@ -15,7 +15,7 @@ export interface OpenRun {
 }
 
 /** The location of a datastore's primary and the runs in progress for it. */
-export interface DatastoreState extends Omit<Subject, 'here'> {
+export interface DatastoreState extends Omit<DatastoreContext, 'here'> {
   /** The Global Datastore as reported by each Region that was queried. */
   readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
   readonly runs: readonly OpenRun[];
@@ -25,8 +25,8 @@ export interface DatastoreState extends Omit<Subject, 'here'> {
  * Lists the Regions that any response reports as the primary. There is exactly one, unless no Region responds or the
  * responses disagree. Pure.
  */
-export const primariesIn = (groups: Iterable<CallResult<GroupView>>): readonly Region[] => [
-  ...new Set([...groups].flatMap((group) => primaryIn(group) ?? [])),
+export const listReportedPrimaries = (groups: Iterable<CallResult<GroupView>>): readonly Region[] => [
+  ...new Set([...groups].flatMap((group) => getReportedPrimary(group) ?? [])),
 ];
 
 /** Whether the primary is known to be in a Region other than `from`. Pure. */
@@ -37,17 +37,17 @@ export const hasLeft = (from: Region, primaries: readonly Region[]): boolean =>
  * Selects the specified datastores, in the given order. By default, selects all datastores that may be in `from`, are
  * moving out of it, or are `returning`. Pure.
  */
-export const chosenOf = (
+export const selectDatastoresToMove = (
   states: readonly DatastoreState[],
-  { from, names }: Order,
+  { from, names }: EvacuationRequest,
   returning: readonly string[] = [],
 ): readonly DatastoreState[] =>
   names.length > 0
-    ? [...new Set(names)].flatMap((named) => states.filter(({ name }) => name === named))
+    ? [...new Set(names)].flatMap((requestedName) => states.filter(({ name }) => name === requestedName))
     : states.filter(
         ({ name, groups, runs }) =>
           returning.includes(name) ||
-          !hasLeft(from, primariesIn(groups.values())) ||
+          !hasLeft(from, listReportedPrimaries(groups.values())) ||
           runs.some(({ movesFrom }) => movesFrom === from),
       );
 
@@ -55,17 +55,17 @@ export const chosenOf = (
  * Finds a run that a new run in `to` must not preempt. A manual run would take the lock from a run that is waiting for
  * evidence or approval, which is appropriate only if it overrides the guard that the other run is waiting on. Pure.
  */
-export const runInTheWay = (
+export const findBlockingRun = (
   runs: readonly OpenRun[],
-  { to, override }: { readonly to: Region | undefined } & Pick<Order, 'override'>,
+  { to, override }: { readonly to: Region | undefined } & Pick<EvacuationRequest, 'override'>,
 ): OpenRun | undefined =>
   runs.find(({ state }) => state === 'works') ??
   runs.find(({ state }) => state === 'asks') ??
   runs.find(({ region }) => region === to && override === undefined);
 
 /** Lists the datastores that are not moving and whose only standby is in `from`. Pure. */
-export const losingTheirStandby = (states: readonly DatastoreState[], from: Region): readonly string[] =>
+export const listDatastoresLosingStandby = (states: readonly DatastoreState[], from: Region): readonly string[] =>
   states
-    .filter(({ groups }) => hasLeft(from, primariesIn(groups.values())))
+    .filter(({ groups }) => hasLeft(from, listReportedPrimaries(groups.values())))
     .filter(({ datastore }) => Object.keys(datastore.replicationGroups).length === 2)
     .map(({ name }) => name);

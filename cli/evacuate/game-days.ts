@@ -1,11 +1,11 @@
-import { awayOf } from '../../functions/contract/game-day-setup.ts';
+import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { explain } from '../failure.ts';
+import { explainFailure } from '../failure.ts';
+import { gameDayLine, type RunningGameDay, readGameDay } from '../in-progress/game-day.ts';
 import type { Session } from '../session.ts';
-import { gameDayLine, type RunningGameDay, readGameDay } from '../under-way/game-day.ts';
-import type { Order } from './order.ts';
+import type { EvacuationRequest } from './request.ts';
 
 /** The game days of a datastore that move its primary through the Region being evacuated. */
 export interface GameDays {
@@ -16,23 +16,30 @@ export interface GameDays {
 }
 
 /** Reads the game days that could undo an evacuation. Does not query a Region that is down. Never rejects. */
-export const readGameDays = (session: Session, { from, names, failover }: Order): Promise<readonly GameDays[]> =>
+export const readGameDays = (
+  session: Session,
+  { from, names, failover }: EvacuationRequest,
+): Promise<readonly GameDays[]> =>
   Promise.all(
     Object.entries(session.config.datastores).flatMap(([name, datastore]) => {
-      const away = awayOf(datastore);
-      const isConcerned = from === datastore.gameDays?.home || (from === away && !failover);
-      if (away === undefined || !isConcerned || (names.length > 0 && !names.includes(name))) return [];
+      const away = getGameDayTarget(datastore);
+      const isAffected = from === datastore.gameDays?.home || (from === away && !failover);
+      if (away === undefined || !isAffected || (names.length > 0 && !names.includes(name))) return [];
       const isScheduled = datastore.gameDays?.schedule !== undefined;
       return readGameDay(session, [name, datastore]).then((running) => ({ name, away, isScheduled, running }));
     }),
   );
 
 /** Lists the datastores whose running game day will still move the primary into `from`. Pure. */
-export const returningTo = (from: Region, all: readonly GameDays[]): readonly string[] =>
+export const listDatastoresReturningTo = (from: Region, all: readonly GameDays[]): readonly string[] =>
   all.flatMap(({ name, running }) => (valueIfAnswered(running)?.movesTo.includes(from) ? name : []));
 
 /** Describes how game days affect an evacuation and what the operator can do about them. */
-export const gameDayLines = (session: Session, { from }: Order, all: readonly GameDays[]): readonly string[] => {
+export const gameDayLines = (
+  session: Session,
+  { from }: EvacuationRequest,
+  all: readonly GameDays[],
+): readonly string[] => {
   // A game day starts only while the primary is in its home Region, so a schedule cannot undo an evacuation of the home
   // Region.
   const scheduled = all.flatMap(({ name, away, isScheduled }) => (isScheduled && away === from ? name : []));
@@ -50,20 +57,20 @@ export const gameDayLines = (session: Session, { from }: Order, all: readonly Ga
 const runningLines = (session: Session, from: Region, { name, away, running }: GameDays): readonly string[] => {
   if (running.outcome !== 'answered')
     return [
-      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explain(running.detail, session.place(away))}`,
+      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(running.detail, session.place(away))}`,
     ];
-  const day = running.value;
-  if (!day) return [];
-  const fact = `${name}: ${gameDayLine(day, Date.now())}`;
-  if (!day.movesTo.includes(from))
+  const gameDay = running.value;
+  if (!gameDay) return [];
+  const fact = `${name}: ${gameDayLine(gameDay, Date.now())}`;
+  if (!gameDay.movesTo.includes(from))
     return [`${fact} If you move the primary before it finishes, the game day will not pass.`];
   const wait = `${fact} Run this command again after it finishes.`;
   // Outside the soak period, stopping the game day could end a write pause, or take effect after the next switchover
   // has started.
-  if (day.soakEndsAt === undefined) return [wait];
+  if (gameDay.soakEndsAt === undefined) return [wait];
   return [
     wait,
     `To keep the primary in ${away}, stop the game day before that time. This triggers the game-days-aborted alarm:`,
-    `  aws${session.awsFlags} stepfunctions stop-execution --region ${away} --execution-arn ${day.execution}`,
+    `  aws${session.awsFlags} stepfunctions stop-execution --region ${away} --execution-arn ${gameDay.execution}`,
   ];
 };

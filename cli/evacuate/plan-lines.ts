@@ -1,20 +1,25 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { regionsWithServices, serviceName, servicesOf } from '../../functions/contract/ecs-services.ts';
-import { unexplained, unnamed } from '../../functions/contract/placeholders.ts';
+import { listEcsServices, regionsWithServices, serviceName } from '../../functions/contract/ecs-services.ts';
+import { namePlaceholder, reasonPlaceholder } from '../../functions/contract/placeholders.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
 import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
-import { durationOf } from '../../functions/shared/time.ts';
-import { type Reader, typedIn } from '../audience.ts';
+import { formatDuration } from '../../functions/shared/time.ts';
+import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import { type Line, type Piece, table } from '../text.ts';
+import { buildCacheExitCommands, type RemainingCache } from './cache-exit.ts';
 import type { OpenRun } from './datastore-state.ts';
-import { commandOf, type Order } from './order.ts';
-import { objects, type Plan } from './rehearse.ts';
-import { commandsToLeave, type LeftCache } from './way-out.ts';
+import { blocksEvacuation, type Plan } from './plan-move.ts';
+import { type EvacuationRequest, formatEvacuateCommand } from './request.ts';
 
 /** Formats an evacuation plan: one row per datastore, followed by each guard's reason once. Pure. */
-export const planLines = (plans: readonly Plan[], { failover }: Order): readonly Line[] => {
-  const rows = plans.map((plan) => [plan.name, plan.to ?? '', ...(failover ? [lossOf(plan)] : []), verdictOf(plan)]);
+export const planLines = (plans: readonly Plan[], { failover }: EvacuationRequest): readonly Line[] => {
+  const rows = plans.map((plan) => [
+    plan.name,
+    plan.to ?? '',
+    ...(failover ? [formatLoss(plan)] : []),
+    formatDryRunResult(plan),
+  ]);
   const reasons = Map.groupBy(
     plans.flatMap((plan) => (plan.step === 'hold' ? plan.objections.map((each) => ({ ...each, plan })) : [])),
     ({ guard }) => guard,
@@ -28,20 +33,20 @@ export const planLines = (plans: readonly Plan[], { failover }: Order): readonly
   ];
 };
 
-const lossOf = (plan: Plan): string => {
+const formatLoss = (plan: Plan): string => {
   if (plan.step !== 'start' && plan.step !== 'hold') return '';
-  return plan.lossMs === undefined ? 'unknown' : `about ${durationOf(plan.lossMs)}`;
+  return plan.lossMs === undefined ? 'unknown' : `about ${formatDuration(plan.lossMs)}`;
 };
 
-const otherRun: Readonly<Record<OpenRun['state'], string>> = {
+const openRunLabels: Readonly<Record<OpenRun['state'], string>> = {
   works: 'not needed: a run is in progress',
   waits: 'skipped: a run is waiting for evidence',
   asks: 'skipped: a run is waiting for approval',
 };
 
-const verdictOf = (plan: Plan): Piece => {
+const formatDryRunResult = (plan: Plan): Piece => {
   if (plan.step === 'none') return 'not needed: already in that Region';
-  if (plan.step === 'skip') return { text: otherRun[plan.run.state], style: 'warn' };
+  if (plan.step === 'skip') return { text: openRunLabels[plan.run.state], style: 'warn' };
   if (plan.step === 'fail') return { text: `failed: ${plan.failure}`, style: 'bad' };
   const guards = plan.objections.map(({ guard }) => guard).join(', ');
   if (plan.step === 'hold') return { text: `would stop: ${guards}`, style: 'bad' };
@@ -55,7 +60,7 @@ export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config
   const uses = plans.flatMap(({ name, step }) => {
     const listing = (step === 'start' && datastores[name]) || {};
     return regionsWithServices(listing).flatMap((region) =>
-      servicesOf(listing, region).map((each) => ({ name, service: `${serviceName(each)} in ${region}` })),
+      listEcsServices(listing, region).map((each) => ({ name, service: `${serviceName(each)} in ${region}` })),
     );
   });
   if (uses.length === 0) return [];
@@ -63,7 +68,7 @@ export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config
     '',
     'These ECS services must be restarted to pick up the new endpoint, which takes several minutes:',
     ...[...Map.groupBy(uses, ({ service }) => service)].map(
-      ([service, those]) => `  ${service}, for ${those.map(({ name }) => name).join(', ')}`,
+      ([service, group]) => `  ${service}, for ${group.map(({ name }) => name).join(', ')}`,
     ),
   ];
 };
@@ -71,65 +76,77 @@ export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config
 /** The other resources that depend on the Region. */
 export interface LeftBehind {
   readonly withoutStandby: readonly string[];
-  readonly caches: readonly LeftCache[];
+  readonly caches: readonly RemainingCache[];
 }
 
 /** Describes the resources that an evacuation does not move. Pure. */
-export const leftBehindLines = ({ withoutStandby, caches }: LeftBehind, { from }: Order, session: Reader): string[] => [
+export const leftBehindLines = (
+  { withoutStandby, caches }: LeftBehind,
+  { from }: EvacuationRequest,
+  session: PrintOptions,
+): string[] => [
   ...(withoutStandby.length > 0
     ? ['', `These datastores will not move, but their only standby is in ${from}: ${withoutStandby.join(', ')}.`]
     : []),
   ...(caches.length > 0
     ? ['', `These caches have no standby and will stay in ${from}. To move them, start with:`]
     : []),
-  ...commandsToLeave(caches).map((command) => `  ${typedIn(session, command)}`),
+  ...buildCacheExitCommands(caches).map((command) => `  ${formatForTerminal(session, command)}`),
 ];
 
 /** Suggests commands to get past blocked dry runs. Pure. */
-export const remedyLines = (plans: readonly Plan[], order: Order, flags: string): string[] => {
-  if (order.failover) {
+export const remedyLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
+  if (request.failover) {
     const isAsking = plans.some((plan) => plan.step === 'skip' && plan.run.state === 'asks');
-    const answer = isAsking ? ['', 'To respond to the approval requests:', `  ${gdf} approve --all${flags}`] : [];
-    return [...overrideLines(plans, order, flags), ...answer];
+    const approvalLines = isAsking
+      ? ['', 'To respond to the approval requests:', `  ${gdf} approve --all${flags}`]
+      : [];
+    return [...overrideLines(plans, request, flags), ...approvalLines];
   }
-  const names = plans.filter((plan) => !objects(plan) && plan.step !== 'none').map(({ name }) => name);
+  const names = plans.filter((plan) => !blocksEvacuation(plan) && plan.step !== 'none').map(({ name }) => name);
   const isOutage = plans.some(
     (plan) =>
       (plan.step === 'hold' && plan.objections.some(({ guard }) => guard === 'OutageInProgress')) ||
-      (plan.step === 'skip' && objects(plan)),
+      (plan.step === 'skip' && blocksEvacuation(plan)),
   );
   return [
-    ...anywayLines(plans, order, flags),
-    ...(isOutage ? ['', `If ${order.from} is down:`, `  ${commandOf({ ...order, failover: true }, flags)}`] : []),
-    ...(names.length > 0 ? ['', 'To move only the others:', `  ${commandOf({ ...order, names }, flags)}`] : []),
+    ...staleDnsLines(plans, request, flags),
+    ...(isOutage
+      ? ['', `If ${request.from} is down:`, `  ${formatEvacuateCommand({ ...request, failover: true }, flags)}`]
+      : []),
+    ...(names.length > 0
+      ? ['', 'To move only the others:', `  ${formatEvacuateCommand({ ...request, names }, flags)}`]
+      : []),
   ];
 };
 
 /**
  * Suggests one command for all datastores that are blocked only by DNS. It omits datastores that have other blockers.
  */
-const anywayLines = (plans: readonly Plan[], order: Order, flags: string): string[] => {
-  const movable = plans.filter((plan) => !objects(plan) || (plan.step === 'hold' && plan.staleDns !== undefined));
-  if (!movable.some(objects)) return [];
-  const names = movable.length === plans.length ? order.names : movable.map(({ name }) => name);
-  return ['', `${toMoveAnyway}:`, `  ${commandOf({ ...order, names, allowStaleDns: true }, flags)}`];
+const staleDnsLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
+  const movable = plans.filter(
+    (plan) => !blocksEvacuation(plan) || (plan.step === 'hold' && plan.staleDns !== undefined),
+  );
+  if (!movable.some(blocksEvacuation)) return [];
+  const names = movable.length === plans.length ? request.names : movable.map(({ name }) => name);
+  return ['', `${toMoveAnyway}:`, `  ${formatEvacuateCommand({ ...request, names, allowStaleDns: true }, flags)}`];
 };
 
 /** Suggests one command per set of guards, so that each datastore overrides only the guards that blocked it. */
-const overrideLines = (plans: readonly Plan[], order: Order, flags: string): string[] => {
+const overrideLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
   const held = Map.groupBy(
     plans.flatMap((plan) => (plan.step === 'hold' ? [plan] : [])),
     ({ against }) => against.join(),
   );
-  return [...held.values()].flatMap((these) => {
-    const override = these[0]?.against ?? [];
+  return [...held.values()].flatMap((group) => {
+    const override = group[0]?.against ?? [];
     const mayLose = override.some((guard) => dataLosingGuards.includes(guard));
-    const by = order.by ?? (mayLose ? unnamed : undefined);
-    const names = these.map(({ name }) => name);
+    const by = request.by ?? (mayLose ? namePlaceholder : undefined);
+    const names = group.map(({ name }) => name);
     return [
       '',
       `To override the guards${mayLose ? ' (this may lose data, so someone else must approve)' : ''}:`,
-      `  ${commandOf({ ...order, names, override, reason: order.reason ?? unexplained, by }, flags)}`,
+      `  ${formatEvacuateCommand({ ...request, names, override, reason: request.reason ?? reasonPlaceholder, by }, flags)}`,
     ];
   });
 };

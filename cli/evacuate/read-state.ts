@@ -1,38 +1,41 @@
 import { executions } from '../../functions/aws/executions.ts';
 import { topology } from '../../functions/aws/topology.ts';
-import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import type { Incident } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { isOpenQuestion } from '../../functions/decision/answer.ts';
-import { withTrueViews } from '../../functions/health/signs-of-probes.ts';
+import { hasOpenApprovalRequest } from '../../functions/decision/answer.ts';
+import { withCorrectedViews } from '../../functions/health/probe-signals.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { isShownAsMoot } from '../../functions/reconcile/question.ts';
+import { isShownAsObsolete } from '../../functions/reconcile/approval-request.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { executionArnOf, isReconcile } from '../../functions/state/claim.ts';
-import { readIncidentIn } from '../aws/journal-in.ts';
-import { askInTime } from '../aws/reach-aws.ts';
-import { readCache, regionInUse, restoresOf } from '../caches/read-cache.ts';
-import type { Named } from '../datastores.ts';
+import { isReconcile, ownerExecutionArn } from '../../functions/state/claim.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import { readRegionIncident } from '../aws/region-journal.ts';
+import { createRestoreLister, readCache, regionInUse } from '../caches/read-cache.ts';
+import type { NamedDatastore } from '../datastores.ts';
 import type { Session } from '../session.ts';
+import { planCacheExit, type RemainingCache } from './cache-exit.ts';
 import type { DatastoreState, OpenRun } from './datastore-state.ts';
-import { type LeftCache, wayOut } from './way-out.ts';
 
 /** Reads a datastore's state in the given Regions, by default all member Regions. Read-only, and never rejects. */
 export const readDatastoreState = async (
   session: Session,
-  [name, datastore]: Named,
+  [name, datastore]: NamedDatastore,
   regions: readonly Region[] = Object.keys(datastore.replicationGroups),
 ): Promise<DatastoreState> => {
   const read = await Promise.all(
     regions.map(async (region) => {
       const [group, incident] = await Promise.all([
-        session.inTime(region, topology(session.world(region)).readGroup(region, datastore.globalReplicationGroupId)),
-        readIncidentIn(session, { name, region }),
+        session.withTimeout(
+          region,
+          topology(session.world(region)).readGroup(region, datastore.globalReplicationGroupId),
+        ),
+        readRegionIncident(session, { name, region }),
       ]);
-      return { region, group, incident, run: await openRunIn(session, { region, incident }) };
+      return { region, group, incident, run: await findOpenRun(session, { region, incident }) };
     }),
   );
-  const groups = new Map(withTrueViews(read, Date.now()).map(({ region, group }) => [region, group]));
+  const groups = new Map(withCorrectedViews(read, Date.now()).map(({ region, group }) => [region, group]));
   return { name, datastore, groups, runs: read.flatMap(({ run }) => run ?? []) };
 };
 
@@ -43,21 +46,22 @@ export const readDatastoreState = async (
 export const readOpenRun = async (
   session: Session,
   place: { readonly name: string; readonly region: Region },
-): Promise<OpenRun | undefined> => openRunIn(session, { ...place, incident: await readIncidentIn(session, place) });
+): Promise<OpenRun | undefined> =>
+  findOpenRun(session, { ...place, incident: await readRegionIncident(session, place) });
 
-const openRunIn = async (
+const findOpenRun = async (
   session: Session,
   { region, incident: read }: { readonly region: Region; readonly incident: CallResult<Incident> },
 ): Promise<OpenRun | undefined> => {
   const incident = valueIfAnswered(read);
   // A new run waits for `Reconcile`, and takes over the lock from an approval request whose outage is resolved.
-  if (!incident?.claim || isReconcile(incident.claim.owner) || isShownAsMoot(incident)) return undefined;
+  if (!incident?.claim || isReconcile(incident.claim.owner) || isShownAsObsolete(incident)) return undefined;
   const { claim, intent } = incident;
-  const execution = executionArnOf(claim.owner);
-  const status = await askInTime(session, region, () => executions(session.world(region)).status(execution));
+  const execution = ownerExecutionArn(claim.owner);
+  const status = await callWithTimeout(session, region, () => executions(session.world(region)).status(execution));
   // A stopped run keeps its lock until the next run takes it over.
   if (valueIfAnswered(status)?.state !== 'running') return undefined;
-  const state = isOpenQuestion(incident, Date.now()) ? 'asks' : claim.yielding ? 'waits' : 'works';
+  const state = hasOpenApprovalRequest(incident, Date.now()) ? 'asks' : claim.yielding ? 'waits' : 'works';
   return { region, execution, state, movesFrom: intent?.owner === claim.owner ? intent.from : undefined };
 };
 
@@ -65,12 +69,12 @@ const openRunIn = async (
  * Lists the backed-up caches whose clients are pointed to `from`. If the parameters cannot be read, a cache is assumed
  * to be in its home Region. A datastore's copy is excluded because it has no clients.
  */
-export const readCachesIn = async (session: Session, from: Region): Promise<readonly LeftCache[]> => {
+export const listCachesUsingRegion = async (session: Session, from: Region): Promise<readonly RemainingCache[]> => {
   const { config } = session;
-  const caches = Object.entries(config.backups ?? {}).filter(([, cache]) => !datastoreBehind(config, cache));
-  const runs = restoresOf(session);
-  const readings = await Promise.all(caches.map((named) => readCache(session, named, runs)));
+  const caches = Object.entries(config.backups ?? {}).filter(([, cache]) => !findBackedUpDatastore(config, cache));
+  const runs = createRestoreLister(session);
+  const readings = await Promise.all(caches.map((entry) => readCache(session, entry, runs)));
   return readings
     .filter(({ regions, cache }) => (regionInUse(regions) ?? cache.home) === from)
-    .map((reading) => ({ name: reading.name, way: wayOut(reading, from) }));
+    .map((reading) => ({ name: reading.name, way: planCacheExit(reading, from) }));
 };

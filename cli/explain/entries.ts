@@ -1,4 +1,4 @@
-import { anotherError } from '../../functions/shared/runbook-link.ts';
+import { otherErrorSection } from '../../functions/shared/runbook-link.ts';
 import { type Block, readSections, type Section } from './manual.ts';
 
 /**
@@ -25,7 +25,7 @@ const glossary = 'glossary.md';
 const subjects = 'What the page says';
 
 /** Pages also mention the names in the first column of these sections' tables. */
-const withNamesInTable = [anotherError, 'RestartStuck', 'Situations'];
+const sectionsWithNameTables = [otherErrorSection, 'RestartStuck', 'Situations'];
 
 /** Reads all entries, sections first. Throws `UsageError` if a manual page is missing. */
 export const readEntries = (): readonly Entry[] => {
@@ -38,19 +38,21 @@ export const readEntries = (): readonly Entry[] => {
 };
 
 /** Returns the lookup name for a heading: a single word that does not need shell quoting. */
-const typedName = ({ heading, anchors }: Pick<Section, 'heading' | 'anchors'>): string =>
+const lookupName = ({ heading, anchors }: Pick<Section, 'heading' | 'anchors'>): string =>
   /^([A-Z][a-z]*)+$/.test(heading) ? heading : anchors[0];
 
 const sectionEntry = (section: Section): Entry => {
   const { heading, anchors, under, blocks } = section;
-  const inTable = withNamesInTable.includes(heading) ? rowsOf(section).flatMap(([cell]) => codeIn(cell)) : [];
-  const names = [typedName(section), ...anchors.slice(1), ...inTable] as const;
+  const inTable = sectionsWithNameTables.includes(heading)
+    ? tableRows(section).flatMap(([cell]) => codeSpans(cell))
+    : [];
+  const names = [lookupName(section), ...anchors.slice(1), ...inTable] as const;
   return { kind: 'section', title: heading, names, page: runbook, anchor: anchors[0], under, blocks };
 };
 
 const subjectEntries = (section: Section): readonly Entry[] =>
-  rowsOf(section).flatMap(([cell, text = '']) =>
-    codeIn(cell).map((title) => ({
+  tableRows(section).flatMap(([cell, text = '']) =>
+    codeSpans(cell).map((title) => ({
       kind: 'subject',
       title,
       names: [title.replace('?', '').replaceAll(' ', '-')],
@@ -62,7 +64,7 @@ const subjectEntries = (section: Section): readonly Entry[] =>
   );
 
 const wordEntries = (section: Section): readonly Entry[] =>
-  rowsOf(section).flatMap(([cell = '', text = '']) => {
+  tableRows(section).flatMap(([cell = '', text = '']) => {
     const [first, ...others] = [...cell.matchAll(/\*\*(.+?)\*\*/g)].map(([, word = '']) => word.replaceAll(' ', '-'));
     if (first === undefined) return [];
     const [title, blocks] = [cell.replaceAll('**', ''), [{ kind: 'text', lead: '', text }] as const];
@@ -71,17 +73,17 @@ const wordEntries = (section: Section): readonly Entry[] =>
     ];
   });
 
-const rowsOf = ({ blocks }: Section): readonly (readonly string[])[] =>
+const tableRows = ({ blocks }: Section): readonly (readonly string[])[] =>
   blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []));
 
-const codeIn = (cell = ''): readonly string[] => [...cell.matchAll(/`([^`…]+)…?`/g)].map(([, name = '']) => name);
+const codeSpans = (cell = ''): readonly string[] => [...cell.matchAll(/`([^`…]+)…?`/g)].map(([, name = '']) => name);
 
 /** Returns an entry's text without its code blocks. */
-export const proseOf = ({ blocks }: Entry): string =>
+export const getEntryProse = ({ blocks }: Entry): string =>
   blocks
     .flatMap((block) => (block.kind === 'code' ? [] : block.kind === 'text' ? block.text : block.rows.flat()))
     .join('\n');
 
 /** Finds the section that a runbook link points to. */
-export const sectionAt = (entries: readonly Entry[], anchor: string): Entry | undefined =>
+export const findSectionByAnchor = (entries: readonly Entry[], anchor: string): Entry | undefined =>
   entries.find((entry) => entry.kind === 'section' && (entry.anchor === anchor || entry.names.includes(anchor)));

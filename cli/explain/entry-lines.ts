@@ -1,14 +1,14 @@
 import path from 'node:path';
 import { gdf } from '../programs.ts';
-import { columns, hang, indented, type Line, narrowestColumn, type Piece } from '../text.ts';
-import { type Entry, runbook, sectionAt } from './entries.ts';
+import { columns, hang, indented, type Line, minColumnWidth, type Piece } from '../text.ts';
+import { type Entry, findSectionByAnchor, runbook } from './entries.ts';
 import { type Block, docs } from './manual.ts';
 
 /** A line that can be wrapped to the terminal width, or commands that must be printed verbatim. */
-export type Shown = Line | { readonly code: string };
+export type EntryLine = Line | { readonly code: string };
 
 /** Converts Markdown to plain text, replacing each link with a footnote number. */
-type Plain = (text: string) => string;
+type ToPlainText = (text: string) => string;
 
 interface Context {
   readonly entries: readonly Entry[];
@@ -19,23 +19,23 @@ interface Context {
 }
 
 /** Formats an entry for the terminal. Links become numbered footnotes that show what to type or open. Pure. */
-export const entryLines = (entry: Entry, { entries, found, flags }: Context): readonly Shown[] => {
+export const entryLines = (entry: Entry, { entries, found, flags }: Context): readonly EntryLine[] => {
   const explain = (name: string): string => `${gdf} explain ${name}${flags}`;
   /** The footnote label for each command or location. */
   const notes = new Map<string, string>();
   let count = 0;
-  const plain: Plain = (text) =>
+  const plain: ToPlainText = (text) =>
     text.replace(/\[([^\]]+)\]\(([^)]+)\)/g, (_, words: string, link: string) => {
       const section = linkedSection(link, { entry, entries });
       if (section && found.includes(section)) return words;
       // Otherwise, a table of names would get a footnote for every name.
-      const isName = section?.title === words && entry.title === onWakes;
-      const target = section ? explain(isName ? 'NAME' : section.names[0]) : placeOf(link);
+      const isName = section?.title === words && entry.title === urgencySection;
+      const target = section ? explain(isName ? 'NAME' : section.names[0]) : resolveLink(link);
       if (!notes.has(target)) notes.set(target, isName ? 'Each name' : `[${++count}]`);
       return isName ? words : `${words}${notes.get(target)}`;
     });
-  const body = entry.blocks.flatMap((block, at) => [
-    ...(isItem(block) && isItem(entry.blocks[at - 1]) ? [] : ['']),
+  const body = entry.blocks.flatMap((block, index) => [
+    ...(isItem(block) && isItem(entry.blocks[index - 1]) ? [] : ['']),
     ...blockLines(block, plain),
   ]);
   const sections = entries.filter(({ kind }) => kind === 'section');
@@ -46,14 +46,14 @@ export const entryLines = (entry: Entry, { entries, found, flags }: Context): re
     ...(chapter ? [['Part of', explain(chapter.names[0])]] : []),
     ...(parts.length > 0 ? [['See also', parts.map(({ names: [name] }) => name).join(', ')]] : []),
   ];
-  return [titleOf(entry), ...body, ...(rows.length > 0 ? ['', ...columns(rows)] : [])];
+  return [formatTitle(entry), ...body, ...(rows.length > 0 ? ['', ...columns(rows)] : [])];
 };
 
-const onWakes = 'What wakes you';
+const urgencySection = 'What wakes you';
 
 const kinds = { section: '', subject: ' (page subject)', word: ' (glossary)' } as const;
 
-const titleOf = ({ kind, title }: Entry): Line => [
+const formatTitle = ({ kind, title }: Entry): Line => [
   { text: title, style: 'strong' },
   { text: kinds[kind], style: 'dim' },
 ];
@@ -65,22 +65,22 @@ const linkedSection = (
   { entry, entries }: { readonly entry: Entry; readonly entries: readonly Entry[] },
 ): Entry | undefined => {
   const [page, anchor = ''] = link.split('#');
-  return (page || entry.page) === runbook ? sectionAt(entries, anchor) : undefined;
+  return (page || entry.page) === runbook ? findSectionByAnchor(entries, anchor) : undefined;
 };
 
 /** Resolves a link to a URL or a local file path. */
-const placeOf = (link: string): string => (/^https?:/.test(link) ? link : path.join(docs, link));
+const resolveLink = (link: string): string => (/^https?:/.test(link) ? link : path.join(docs, link));
 
-const blockLines = (block: Block, plain: Plain): readonly Shown[] => {
+const blockLines = (block: Block, plain: ToPlainText): readonly EntryLine[] => {
   if (block.kind === 'code') return [{ code: block.code }];
   if (block.kind === 'text') return [[block.lead, hang, ...styled(plain(block.text))]];
   const rows = block.rows.map((row) => row.map((cell) => plain(cell).replaceAll('**', '')));
-  if (block.titles.length === 2 && rows.every(([first = '']) => first.length <= narrowestColumn))
+  if (block.titles.length === 2 && rows.every(([first = '']) => first.length <= minColumnWidth))
     return columns(rows).map(indented);
   // Sentences are too wide for columns, so each cell is printed on its own line after its column title.
-  return rows.flatMap((row, at) => {
+  return rows.flatMap((row, index) => {
     const cells = block.titles.map((text, column) => [{ text, style: 'dim' }, row[column] ?? ''] as const);
-    return [...(at > 0 ? [''] : []), ...columns(cells.filter(([, cell]) => cell !== '')).map(indented)];
+    return [...(index > 0 ? [''] : []), ...columns(cells.filter(([, cell]) => cell !== '')).map(indented)];
   });
 };
 
@@ -89,19 +89,19 @@ const styled = (text: string): readonly Piece[] =>
   text
     .replace(/(?<![*\w:])\*(\w[\w ]*)\*(?!\*)/g, '$1')
     .split('**')
-    .map((piece, at) => (at % 2 === 1 ? { text: piece, style: 'strong' } : piece));
+    .map((piece, index) => (index % 2 === 1 ? { text: piece, style: 'strong' } : piece));
 
 /** Lists all names, grouped as in the runbook. Pure. */
 export const listLines = (entries: readonly Entry[]): readonly Line[] => [
   [hang, `Run \`${gdf} explain\` with one of these names, or paste text from a page.`],
-  ...[...Map.groupBy(entries, (entry) => groupOf(entry, entries))].flatMap(([group, members]) => [
+  ...[...Map.groupBy(entries, (entry) => groupName(entry, entries))].flatMap(([group, members]) => [
     '',
     { text: group, style: 'strong' as const },
     ['  ', hang, members.map(({ names: [name] }) => name).join(', ')],
   ]),
 ];
 
-const groupOf = ({ kind, title, under }: Entry, entries: readonly Entry[]): string => {
+const groupName = ({ kind, title, under }: Entry, entries: readonly Entry[]): string => {
   if (kind !== 'section') return kind === 'subject' ? 'Page subjects' : 'Glossary';
   return under ?? (entries.some((each) => each.under === title) ? title : 'General');
 };

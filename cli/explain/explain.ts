@@ -1,8 +1,8 @@
 import { gdf } from '../programs.ts';
 import { terminal } from '../terminal.ts';
-import { hang, type Line, rendered } from '../text.ts';
+import { hang, type Line, renderLine } from '../text.ts';
 import { type Entry, readEntries } from './entries.ts';
-import { entryLines, listLines, type Shown } from './entry-lines.ts';
+import { type EntryLine, entryLines, listLines } from './entry-lines.ts';
 import { lookUp } from './look-up.ts';
 
 interface Options {
@@ -14,35 +14,35 @@ interface Options {
  * Prints the manual's entry for a name, or lists all names if none is given. Reads only the manual. Throws
  * `UsageError`.
  */
-export const explain = (typed: string, { output, deployment }: Options): void => {
+export const explain = (query: string, { output, deployment }: Options): void => {
   const entries = readEntries();
-  const found = typed === '' ? [] : lookUp(entries, typed);
+  const found = query === '' ? [] : lookUp(entries, query);
   // The runbook's index is a list of links, which are of no use in a terminal.
   if (found.every(({ title }) => title === 'Index')) {
-    if (output === 'json') terminal.printData(entries.map(dataOf));
+    if (output === 'json') terminal.printData(entries.map(toJson));
     else terminal.print(...listLines(entries));
     return;
   }
   const flags = deployment === undefined ? '' : ` --deployment ${deployment}`;
-  const linesOf = (entry: Entry): readonly Shown[] => entryLines(entry, { entries, found, flags });
+  const formatEntry = (entry: Entry): readonly EntryLine[] => entryLines(entry, { entries, found, flags });
   if (output === 'json') {
-    terminal.printData(found.map((entry) => ({ ...dataOf(entry), text: textOf(linesOf(entry)) })));
+    terminal.printData(found.map((entry) => ({ ...toJson(entry), text: toPlainText(formatEntry(entry)) })));
     return;
   }
-  const lines = found.flatMap((entry, at) => [...(at > 0 ? ['', ''] : []), ...linesOf(entry)]);
+  const lines = found.flatMap((entry, index) => [...(index > 0 ? ['', ''] : []), ...formatEntry(entry)]);
   for (const line of lines) {
     if (isCode(line)) process.stdout.write(`${line.code}\n`);
     else terminal.print(line);
   }
-  terminal.print(...onExamples(textOf(lines), deployment));
+  terminal.print(...exampleNotice(toPlainText(lines), deployment));
 };
 
-const isCode = (line: Shown): line is Exclude<Shown, Line> => typeof line === 'object' && 'code' in line;
+const isCode = (line: EntryLine): line is Exclude<EntryLine, Line> => typeof line === 'object' && 'code' in line;
 
-const textOf = (lines: readonly Shown[]): string =>
-  lines.map((line) => (isCode(line) ? line.code : rendered(line, false))).join('\n');
+const toPlainText = (lines: readonly EntryLine[]): string =>
+  lines.map((line) => (isCode(line) ? line.code : renderLine(line, false))).join('\n');
 
-const dataOf = ({ kind, title, names: [name], under, page, anchor }: Entry) => ({
+const toJson = ({ kind, title, names: [name], under, page, anchor }: Entry) => ({
   name,
   kind,
   title,
@@ -51,7 +51,7 @@ const dataOf = ({ kind, title, names: [name], under, page, anchor }: Entry) => (
 });
 
 /** The runbook states this once at the top, where someone who reads a single section would miss it. */
-const onExamples = (text: string, deployment: string | undefined): readonly Line[] => {
+const exampleNotice = (text: string, deployment: string | undefined): readonly Line[] => {
   if (!/\b(sessions|catalog|us-(east|west)-\d)\b/.test(text)) return [];
   const notes = [
     'The names and Regions above are examples. Replace them with your own.',

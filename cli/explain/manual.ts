@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { anchorOf } from '../../functions/contract/advice.ts';
+import { toAnchor } from '../../functions/contract/advice.ts';
 import { isCheckout } from '../programs.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -29,7 +29,7 @@ export interface Section {
 export const readSections = (page: string): readonly Section[] => {
   const file = path.join(docs, page);
   try {
-    return sectionsOf(readFileSync(file, 'utf8'));
+    return parseManualSections(readFileSync(file, 'utf8'));
   } catch (cause) {
     const remedy = isCheckout ? 'restore it with git' : 'reinstall the package';
     throw new UsageError(`cannot read ${file}: ${remedy}`, { cause });
@@ -37,7 +37,7 @@ export const readSections = (page: string): readonly Section[] => {
 };
 
 /** Splits a page into sections at headings of any level. Pure. */
-export const sectionsOf = (page: string): readonly Section[] => {
+export const parseManualSections = (page: string): readonly Section[] => {
   const sections: (Section & { readonly anchors: [string, ...string[]]; readonly blocks: Block[] })[] = [];
   let chapter: string | undefined;
   // Git may check out a page with Windows line endings, which would break a command that is pasted into bash.
@@ -45,11 +45,11 @@ export const sectionsOf = (page: string): readonly Section[] => {
     const [, level, heading] = /^(#+) (.+)/.exec(chunk) ?? [];
     if (heading === undefined) {
       sections.at(-1)?.anchors.push(...[...chunk.matchAll(/<a id="([\w-]+)">/g)].map(([, id = '']) => id));
-      sections.at(-1)?.blocks.push(...blocksOf(chunk));
+      sections.at(-1)?.blocks.push(...parseBlocks(chunk));
       continue;
     }
     if (level === '##') chapter = heading;
-    sections.push({ heading, anchors: [anchorOf(heading)], under: level === '###' ? chapter : undefined, blocks: [] });
+    sections.push({ heading, anchors: [toAnchor(heading)], under: level === '###' ? chapter : undefined, blocks: [] });
   }
   return sections;
 };
@@ -57,11 +57,11 @@ export const sectionsOf = (page: string): readonly Section[] => {
 /** Matches a fenced code block, or the lines up to the next blank line. */
 const chunks = /^ *```[\s\S]*?^ *```$|^.+(?:\n.+)*/gm;
 
-const blocksOf = (chunk: string): readonly Block[] => {
+const parseBlocks = (chunk: string): readonly Block[] => {
   const [, fenced] = /^ *```\w*\n(.*)\n *```$/s.exec(chunk) ?? [];
   if (fenced !== undefined || chunk.startsWith('    ')) return [{ kind: 'code', code: fenced ?? chunk }];
   if (/^ *\|/.test(chunk)) {
-    const [titles = [], , ...rows] = chunk.split('\n').map(cellsOf);
+    const [titles = [], , ...rows] = chunk.split('\n').map(parseCells);
     return [{ kind: 'table', titles, rows }];
   }
   return chunk
@@ -74,7 +74,7 @@ const blocksOf = (chunk: string): readonly Block[] => {
     });
 };
 
-const cellsOf = (row: string): readonly string[] =>
+const parseCells = (row: string): readonly string[] =>
   row
     .split('|')
     .slice(1, -1)

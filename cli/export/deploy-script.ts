@@ -1,5 +1,5 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { shellWord } from '../text.ts';
 import { type ExportedStack, revisionParameter, scriptFile } from './export-index.ts';
@@ -78,7 +78,7 @@ check() {
 }`;
 
 const deploy = (config: Config): string => `deploy() {
-  stack=$1 region=$2 bucket=${namesIn(config).codeBucket('$2')}
+  stack=$1 region=$2 bucket=${deploymentNames(config).codeBucket('$2')}
   echo "Deploying $stack"
   aws s3api head-bucket --region "$region" --bucket "$bucket" --expected-bucket-owner ${config.account} >/dev/null 2>&1 ||
     aws s3 mb "s3://$bucket" --region "$region"${tagBucket(config.tags)}

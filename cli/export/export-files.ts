@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import type { Config } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { maxTemplateBytes } from '../../infra/not-synthesised.ts';
 import { deployScript } from './deploy-script.ts';
 import {
@@ -29,7 +29,10 @@ interface Artifact {
 }
 
 /** Builds the export from a cloud assembly. The output does not depend on the time, the machine or any local path. */
-export const exportOf = (assembly: string, config: Config): { readonly index: Index; readonly files: Files } => {
+export const buildExportFiles = (
+  assembly: string,
+  config: Config,
+): { readonly index: Index; readonly files: Files } => {
   const read = (file: string) => JSON.parse(readFileSync(path.join(assembly, file), 'utf8'));
   const artifacts = new Map(
     Object.entries<Artifact>(read('manifest.json').artifacts).filter(
@@ -39,9 +42,9 @@ export const exportOf = (assembly: string, config: Config): { readonly index: In
   const files = new Map<string, Uint8Array>();
   const keys = new Map<string, string>();
   const zipOnce = (assetKey: string): string => {
-    const known = keys.get(assetKey);
-    if (known !== undefined) return known;
-    const zip = zipOf(path.join(assembly, `asset.${path.basename(assetKey, '.zip')}`));
+    const existingKey = keys.get(assetKey);
+    if (existingKey !== undefined) return existingKey;
+    const zip = zipFolder(path.join(assembly, `asset.${path.basename(assetKey, '.zip')}`));
     const key = `functions/${createHash('sha256').update(zip).digest('hex').slice(0, 20)}.zip`;
     keys.set(assetKey, key);
     files.set(key, zip);
@@ -52,26 +55,26 @@ export const exportOf = (assembly: string, config: Config): { readonly index: In
     const region = path.posix.basename(environment);
     const template = `templates/${name}.json`;
     const { exported, functions } = withoutBootstrap(read(properties.templateFile), {
-      bucket: namesIn(config).codeBucket(region),
+      bucket: deploymentNames(config).codeBucket(region),
       keyOf: zipOnce,
     });
     files.set(template, templateBytes(withRevision(exported)));
     return { name, region, template, functions, after: dependencies.filter((id) => artifacts.has(id)) };
   });
-  const index = { stacks: inOrder(stacks), configuration: config };
+  const index = { stacks: sortByDependencies(stacks), configuration: config };
   files.set(indexFile, Buffer.from(`${JSON.stringify(index, undefined, 2)}\n`));
   files.set(moduleFile, Buffer.from(terraformModule(config, index.stacks)));
   files.set(scriptFile, Buffer.from(deployScript(config, index.stacks)));
-  files.set(attributesFile, Buffer.from(attributesOf(config)));
+  files.set(attributesFile, Buffer.from(buildGitAttributes(config)));
   return { index, files };
 };
 
-const attributesOf = (
+const buildGitAttributes = (
   config: Config,
 ): string => `# With Windows line endings, ${scriptFile} would not run and the template hashes would change.
 /${attributesFile} text eol=lf
 /gdf-* text eol=lf
-/templates/${namesIn(config).stem}-*.json text eol=lf
+/templates/${deploymentNames(config).stem}-*.json text eol=lf
 `;
 
 /** Serialises a template with indentation if that fits the size limit, so that diffs are easy to review. */
@@ -80,27 +83,27 @@ export const templateBytes = (template: object): Buffer => {
   return indented.length <= maxTemplateBytes ? indented : Buffer.from(`${JSON.stringify(template)}\n`);
 };
 
-const inOrder = (stacks: readonly ExportedStack[]): ExportedStack[] => {
-  const withEarlier = (stack: ExportedStack): ExportedStack[] => [
-    ...stacks.filter(({ name }) => stack.after.includes(name)).flatMap(withEarlier),
+const sortByDependencies = (stacks: readonly ExportedStack[]): ExportedStack[] => {
+  const withDependencies = (stack: ExportedStack): ExportedStack[] => [
+    ...stacks.filter(({ name }) => stack.after.includes(name)).flatMap(withDependencies),
     stack,
   ];
-  return [...new Set(stacks.flatMap(withEarlier))];
+  return [...new Set(stacks.flatMap(withDependencies))];
 };
 
 /**
  * Zip files store local times, so a local date produces identical bytes in every time zone. The file mode lets Lambda
  * read the files.
  */
-const zipOf = (folder: string): Uint8Array =>
-  zipSync(Object.fromEntries(filesUnder(folder).map((name) => [name, readFileSync(path.join(folder, name))])), {
+const zipFolder = (folder: string): Uint8Array =>
+  zipSync(Object.fromEntries(listFiles(folder).map((name) => [name, readFileSync(path.join(folder, name))])), {
     mtime: new Date(2000, 0, 1, 12),
     os: unix,
     attrs: 0o100644 * 2 ** 16,
   });
 
 /** Uses forward slashes and sorts the paths, so that the list is the same on every platform. */
-const filesUnder = (folder: string): string[] =>
+const listFiles = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => statSync(path.join(folder, name)).isFile())
     .map((name) => name.replaceAll(path.sep, '/'))

@@ -39,7 +39,7 @@ export const readIndex = (folder: string): Index | undefined => {
 };
 
 /** The paths of the files that the next export may overwrite or remove. */
-export const filesIn = ({ stacks }: Index): ReadonlySet<string> =>
+export const listExportedFiles = ({ stacks }: Index): ReadonlySet<string> =>
   new Set([
     indexFile,
     moduleFile,

@@ -1,46 +1,46 @@
 import path from 'node:path';
 import type { Config } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
-import { chosenConfig } from '../config.ts';
+import { readSelectedConfig } from '../config.ts';
 import type { ChangeOptions } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { shellWord } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { exportOf } from './export-files.ts';
+import { buildExportFiles } from './export-files.ts';
 import { readIndex, scriptFile } from './export-index.ts';
-import { changesIn, droppedFrom, refuseOtherDeployment, writeExport } from './write-export.ts';
+import { assertSameDeployment, diffExport, listDroppedNames, writeExport } from './write-export.ts';
 
-type Export = Pick<ChangeOptions, 'config' | 'deployment' | 'dryRun' | 'output'> & { readonly to: string };
+type ExportOptions = Pick<ChangeOptions, 'config' | 'deployment' | 'dryRun' | 'output'> & { readonly to: string };
 
-const onDropped = (names: readonly string[]): string =>
+const droppedWarning = (names: readonly string[]): string =>
   `If you deploy this export in place of the previous one, the following will no longer be protected: ${names.join(', ')}. A second configuration needs its own name and folder.`;
 
 /**
  * Returns a warning if `compact` has changed since the folder's last export. Terraform's plan would show only a changed
  * template.
  */
-export const onOtherLayout = (folder: string, { compact = false }: Config): string | undefined => {
-  const earlier = readIndex(folder);
-  if (!earlier || Boolean(Object(earlier.configuration).compact) === compact) return undefined;
+export const layoutChangeWarning = (folder: string, { compact = false }: Config): string | undefined => {
+  const previous = readIndex(folder);
+  if (!previous || Boolean(Object(previous.configuration).compact) === compact) return undefined;
   return `The previous export had compact ${compact ? 'off' : 'on'}. If you deploy this export in its place, the function logs will be deleted and many functions will get a different role. Read docs/change.md#turn-compact-on-or-off first.`;
 };
 
 /** Writes everything needed to deploy a configuration to a folder. Does not call AWS. Throws `UsageError`. */
-export const exportStacks = async ({ to, dryRun, output, ...choice }: Export): Promise<void> => {
+export const exportStacks = async ({ to, dryRun, output, ...choice }: ExportOptions): Promise<void> => {
   if (to === '') throw new UsageError('--to: expected a folder, such as infra/failover');
-  const config = await chosenConfig(choice);
-  refuseOtherDeployment(to, config);
+  const config = await readSelectedConfig(choice);
+  assertSameDeployment(to, config);
   const assembly = await synthesise(config).catch((cause: unknown) => {
     throw cause instanceof NotSynthesised ? new UsageError(cause.message, { cause }) : cause;
   });
-  const { index, files } = exportOf(assembly, config);
-  const changes = changesIn(to, files);
-  const dropped = droppedFrom(to, config);
-  if (dropped.length > 0) terminal.say({ text: onDropped(dropped), style: 'warn' });
-  const otherLayout = onOtherLayout(to, config);
-  if (otherLayout) terminal.say({ text: otherLayout, style: 'warn' });
+  const { index, files } = buildExportFiles(assembly, config);
+  const changes = diffExport(to, files);
+  const dropped = listDroppedNames(to, config);
+  if (dropped.length > 0) terminal.say({ text: droppedWarning(dropped), style: 'warn' });
+  const layoutWarning = layoutChangeWarning(to, config);
+  if (layoutWarning) terminal.say({ text: layoutWarning, style: 'warn' });
   if (!dryRun) writeExport(to, files, changes);
 
   const stacks = index.stacks.map(({ name }) => name);
@@ -63,7 +63,7 @@ export const exportStacks = async ({ to, dryRun, output, ...choice }: Export): P
     ...stacks.map((name) => `  ${name}`),
     '',
     'To deploy with Terraform or OpenTofu, add this to your root module:',
-    `  module "${namesIn(config).stem}" { source = ${JSON.stringify(source)} }`,
+    `  module "${deploymentNames(config).stem}" { source = ${JSON.stringify(source)} }`,
     '',
     'Or with the AWS CLI:',
     `  sh ${shellWord(path.join(to, scriptFile))}`,

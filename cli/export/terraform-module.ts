@@ -1,4 +1,4 @@
-import { type Deployment, namesIn } from '../../functions/contract/deployment.ts';
+import { type Deployment, deploymentNames } from '../../functions/contract/deployment.ts';
 import { type ExportedStack, indexFile, revisionParameter, scriptFile } from './export-index.ts';
 
 /**
@@ -45,7 +45,7 @@ data "aws_caller_identity" "current" {}
 resource "aws_s3_bucket" "code" {
   for_each = toset([for stack in local.stacks : stack.region])
   region   = each.key
-  bucket   = "${namesIn(deployment).codeBucket(`\${each.key}`)}"
+  bucket   = "${deploymentNames(deployment).codeBucket(`\${each.key}`)}"
   tags     = try(local.export.configuration.tags, null)
 
   # ${scriptFile} uploads objects that Terraform does not manage.
@@ -85,13 +85,13 @@ resource "aws_s3_object" "template" {
 
 /** Each stack gets its own block, because instances of the same block cannot depend on each other. */
 const stackBlock = ({ name, region, after }: ExportedStack): string => {
-  const earlier = ['aws_s3_object.function', ...after.map((stack) => `aws_cloudformation_stack.${stack}`)];
+  const dependencies = ['aws_s3_object.function', ...after.map((stack) => `aws_cloudformation_stack.${stack}`)];
   return `resource "aws_cloudformation_stack" "${name}" {
   name         = "${name}"
   region       = "${region}"
   template_url = "https://\${aws_s3_bucket.code["${region}"].bucket_regional_domain_name}/\${aws_s3_object.template["${name}"].key}"
   capabilities = ["CAPABILITY_NAMED_IAM"]
-  depends_on   = [${earlier.join(', ')}]
+  depends_on   = [${dependencies.join(', ')}]
 
   # The provider keeps template_url even if the update rolls back. It does refresh parameters, which triggers a retry.
   parameters = { ${revisionParameter} = aws_s3_object.template["${name}"].key }

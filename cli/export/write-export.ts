@@ -1,10 +1,10 @@
 import { lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Config } from '../../functions/contract/config.ts';
-import { type Deployment, deploymentText } from '../../functions/contract/deployment.ts';
+import { type Deployment, describeDeployment } from '../../functions/contract/deployment.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Files } from './export-files.ts';
-import { attributesFile, filesIn, indexFile, readIndex, scriptFile } from './export-index.ts';
+import { attributesFile, indexFile, listExportedFiles, readIndex, scriptFile } from './export-index.ts';
 
 /** The files that an export changes, as paths relative to its folder. */
 export interface Changes {
@@ -17,48 +17,48 @@ export interface Changes {
  * Compares an export with the contents of its folder. Throws `UsageError` if it would overwrite a file that an export
  * did not write. An existing `.gitattributes` is left unchanged, because the user may have added lines to it.
  */
-export const changesIn = (folder: string, files: Files): Changes =>
-  onDisk(folder, () => {
-    const earlier = readIndex(folder);
-    const own = earlier ? filesIn(earlier) : new Set<string>();
-    const found = (file: string) => lstatSync(path.join(folder, file), { throwIfNoEntry: false });
-    const stays = (file: string, content: Uint8Array) =>
+export const diffExport = (folder: string, files: Files): Changes =>
+  withFileErrors(folder, () => {
+    const previous = readIndex(folder);
+    const exportedFiles = previous ? listExportedFiles(previous) : new Set<string>();
+    const stat = (file: string) => lstatSync(path.join(folder, file), { throwIfNoEntry: false });
+    const isUnchanged = (file: string, content: Uint8Array) =>
       file === attributesFile
-        ? found(file)
-        : found(file)?.isFile() && readFileSync(path.join(folder, file)).equals(content);
-    const write = [...files].flatMap(([file, content]) => (stays(file, content) ? [] : [file]));
-    const foreign = write.find((file) => found(file) && !own.has(file));
-    if (foreign !== undefined)
+        ? stat(file)
+        : stat(file)?.isFile() && readFileSync(path.join(folder, file)).equals(content);
+    const write = [...files].flatMap(([file, content]) => (isUnchanged(file, content) ? [] : [file]));
+    const conflict = write.find((file) => stat(file) && !exportedFiles.has(file));
+    if (conflict !== undefined)
       throw new UsageError(
-        `${path.join(folder, foreign)} already exists and is not part of a previous export: move it, or choose another folder with --to`,
+        `${path.join(folder, conflict)} already exists and is not part of a previous export: move it, or choose another folder with --to`,
       );
-    return { write, remove: [...own].filter((file) => !files.has(file) && found(file)) };
+    return { write, remove: [...exportedFiles].filter((file) => !files.has(file) && stat(file)) };
   });
 
 /**
  * Throws `UsageError` if the folder contains the export of a different deployment, whose stacks Terraform would delete.
  */
-export const refuseOtherDeployment = (folder: string, { name }: Deployment): void => {
-  const earlier = readIndex(folder);
-  const owner: string | undefined = Object(earlier?.configuration).name;
-  if (earlier && owner !== name)
+export const assertSameDeployment = (folder: string, { name }: Deployment): void => {
+  const previous = readIndex(folder);
+  const owner: string | undefined = Object(previous?.configuration).name;
+  if (previous && owner !== name)
     throw new UsageError(
-      `${folder} contains the export of ${deploymentText(owner)}, whose stacks Terraform would delete: choose another folder with --to`,
+      `${folder} contains the export of ${describeDeployment(owner)}, whose stacks Terraform would delete: choose another folder with --to`,
     );
 };
 
 /** Lists the datastores and caches that the folder's previous export protects but this configuration does not. */
-export const droppedFrom = (folder: string, config: Config): readonly string[] => {
-  const namesOf = ({ datastores, backups }: Partial<Config>): readonly string[] =>
+export const listDroppedNames = (folder: string, config: Config): readonly string[] => {
+  const listNames = ({ datastores, backups }: Partial<Config>): readonly string[] =>
     Object.keys({ ...datastores, ...backups });
-  return namesOf(Object(readIndex(folder)?.configuration)).filter((name) => !namesOf(config).includes(name));
+  return listNames(Object(readIndex(folder)?.configuration)).filter((name) => !listNames(config).includes(name));
 };
 
 /**
  * Applies the changes. The index is written before the files that it lists, so that an interrupted export can be rerun.
  */
 export const writeExport = (folder: string, files: Files, { write, remove }: Changes): void =>
-  onDisk(folder, () => {
+  withFileErrors(folder, () => {
     for (const file of remove) rmSync(path.join(folder, file));
     for (const file of write.toSorted((a, b) => Number(b === indexFile) - Number(a === indexFile))) {
       const target = path.join(folder, file);
@@ -69,7 +69,7 @@ export const writeExport = (folder: string, files: Files, { write, remove }: Cha
     }
   });
 
-const onDisk = <T>(folder: string, work: () => T): T => {
+const withFileErrors = <T>(folder: string, work: () => T): T => {
   try {
     return work();
   } catch (cause) {

@@ -1,18 +1,18 @@
 import { DescribeExecutionCommand, type ExecutionListItem, ListExecutionsCommand } from '@aws-sdk/client-sfn';
-import { unless } from '../../functions/aws/given.ts';
+import { ignoreError } from '../../functions/aws/responses.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
 import { GameDayReport } from '../../functions/contract/game-day.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RestoreReport } from '../../functions/contract/restore.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { byRegion } from '../../functions/state/io/by-region.ts';
-import { askInTime } from '../aws/reach-aws.ts';
-import { machineArn, statesIn, type Workflow } from '../runs/start-run.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import { machineArn, stepFunctionsClient, type WorkflowRef } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
-import { worthShowing } from './worth-showing.ts';
+import { filterRelevantRuns } from './relevant-runs.ts';
 
 /** A run that is in progress or has ended. */
 export interface Run {
@@ -31,7 +31,7 @@ export interface Run {
 
 const machines: readonly string[] = [names.stateMachine, names.gameDay, names.restore];
 
-interface Wanted {
+interface RunQuery {
   readonly limit: number;
   /** The state machines to search. Defaults to all of them. */
   readonly wanted?: readonly string[] | undefined;
@@ -40,15 +40,15 @@ interface Wanted {
 }
 
 /** The number of executions listed per state machine when searching for relevant runs. */
-const briefListing = 500;
+const briefListingSize = 500;
 
 /**
  * Reads the latest runs in all Regions, most recent first. `missing` lists the Regions that did not respond, with the
  * reason.
  */
-export const readRuns = async (session: Session, wanted: Wanted) => {
+export const readRuns = async (session: Session, wanted: RunQuery) => {
   const read = await byRegion(session.config.regions, (region) =>
-    askInTime(session, region, () => newestOf(session, region, wanted)),
+    callWithTimeout(session, region, () => readLatestRuns(session, region, wanted)),
   );
   return {
     runs: [...read.values()]
@@ -62,42 +62,42 @@ export const readRuns = async (session: Session, wanted: Wanted) => {
  * Reads the latest runs in a Region. Only these are described, because runs in progress share the quota for that call.
  * https://docs.aws.amazon.com/step-functions/latest/dg/service-quotas.html
  */
-const newestOf = async (
+const readLatestRuns = async (
   session: Session,
   region: Region,
-  { limit, wanted = machines, isBrief }: Wanted,
+  { limit, wanted = machines, isBrief }: RunQuery,
 ): Promise<readonly Run[]> => {
   const listed = await Promise.all(
     wanted.map(async (machine) => {
-      const items = await itemsOf(session, { region, machine }, isBrief ? briefListing : limit);
-      return (isBrief ? worthShowing(items, region) : items).map((item) => ({ item, machine }));
+      const items = await listExecutions(session, { region, machine }, isBrief ? briefListingSize : limit);
+      return (isBrief ? filterRelevantRuns(items, region) : items).map((item) => ({ item, machine }));
     }),
   );
-  const newest = listed.flat().toSorted((a, b) => startOf(b.item) - startOf(a.item));
+  const sorted = listed.flat().toSorted((a, b) => startTime(b.item) - startTime(a.item));
   return Promise.all(
-    newest.slice(0, limit).map(async ({ item, machine }) => {
-      const { input, output, error } = await statesIn(session, region).send(
+    sorted.slice(0, limit).map(async ({ item, machine }) => {
+      const { input, output, error } = await stepFunctionsClient(session, region).send(
         new DescribeExecutionCommand({ executionArn: item.executionArn }),
       );
-      return runOf(item, { region, machine, input: parseJson(input), output: parseJson(output), error });
+      return toRun(item, { region, machine, input: parseJson(input), output: parseJson(output), error });
     }),
   );
 };
 
-const startOf = ({ startDate }: ExecutionListItem): number => startDate?.getTime() ?? 0;
+const startTime = ({ startDate }: ExecutionListItem): number => startDate?.getTime() ?? 0;
 
-const itemsOf = async (session: Session, workflow: Workflow, maxResults: number) => {
-  const client = statesIn(session, workflow.region);
+const listExecutions = async (session: Session, workflow: WorkflowRef, maxResults: number) => {
+  const client = stepFunctionsClient(session, workflow.region);
   const stateMachineArn = machineArn(session, workflow);
   // The state machine does not exist if the configuration has no game days or backed-up caches.
-  const listed = await unless(
+  const listed = await ignoreError(
     'StateMachineDoesNotExist',
     client.send(new ListExecutionsCommand({ stateMachineArn, maxResults })),
   );
   return listed?.executions ?? [];
 };
 
-interface Described extends Workflow {
+interface ExecutionDetails extends WorkflowRef {
   readonly input: unknown;
   readonly output: unknown;
   readonly error: string | undefined;
@@ -105,11 +105,11 @@ interface Described extends Workflow {
 
 const kinds: Readonly<Record<string, string>> = { [names.gameDay]: 'game day', [names.restore]: 'restore' };
 
-const runOf = (item: ExecutionListItem, { region, machine, input, output, error }: Described): Run => {
+const toRun = (item: ExecutionListItem, { region, machine, input, output, error }: ExecutionDetails): Run => {
   const { datastore, cache, mode = 'failover', dryRun, test } = Object(input);
-  const outcome = knownParts(Outcome, output);
-  const day = knownParts(GameDayReport, output);
-  const restored = knownParts(RestoreReport, output);
+  const outcome = parseKnownParts(Outcome, output);
+  const gameDay = parseKnownParts(GameDayReport, output);
+  const restored = parseKnownParts(RestoreReport, output);
   const kind = test === true ? 'restore test' : (kinds[machine] ?? String(mode));
   const subject = datastore ?? cache;
   return {
@@ -122,8 +122,8 @@ const runOf = (item: ExecutionListItem, { region, machine, input, output, error 
     outcome:
       outcome?.outcome ??
       restored?.outcome ??
-      day?.verdict ??
+      gameDay?.verdict ??
       String(Object(output).outcome ?? item.status).toLowerCase(),
-    reason: outcome?.reason ?? restored?.reason ?? day?.reason ?? Object(output).reason ?? error ?? '',
+    reason: outcome?.reason ?? restored?.reason ?? gameDay?.reason ?? Object(output).reason ?? error ?? '',
   };
 };

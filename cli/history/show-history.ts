@@ -1,6 +1,6 @@
 import { names } from '../../functions/contract/names.ts';
-import { subjectNamed } from '../datastores.ts';
-import { explain, refuseBadCredentials } from '../failure.ts';
+import { resolveSubject } from '../datastores.ts';
+import { assertValidCredentials, explainFailure } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -16,30 +16,30 @@ export const showHistory = async (
   { name, limit, all }: { readonly name: string | undefined; readonly limit: number; readonly all?: true | undefined },
 ): Promise<number> => {
   const session = await openSession(connection);
-  const subject = name === undefined ? undefined : subjectNamed(session.config, name).name;
-  const wanted = subject === undefined ? undefined : machinesOf(session, subject);
+  const subject = name === undefined ? undefined : resolveSubject(session.config, name).name;
+  const wanted = subject === undefined ? undefined : relevantWorkflows(session, subject);
   const isJson = connection.output === 'json';
   const isBrief = !all && !isJson;
   const { runs, missing } = await readRuns(session, { limit, wanted, isBrief });
-  if (missing.length === session.config.regions.length) refuseBadCredentials(session, missing);
+  if (missing.length === session.config.regions.length) assertValidCredentials(session, missing);
   const shown = runs.filter(({ datastore }) => subject === undefined || datastore === subject).slice(0, limit);
   if (isJson) terminal.printData(shown);
   else if (shown.length > 0) terminal.print(...runLines(shown, Date.now()), '');
-  if (isBrief && shown.length > 0) terminal.say(leftOut);
+  if (isBrief && shown.length > 0) terminal.say(hiddenRunsHint);
   if (subject !== undefined && shown.length > 0 && shown.length < limit && limit < 100 && runs.length >= limit)
     terminal.say(`Older runs of ${subject} may be missing. To see more, add --limit 100.`);
   for (const [region, { outcome, detail }] of missing)
     terminal.say(
       outcome === 'dark'
         ? `${region} is not responding, so its runs are not shown`
-        : explain(detail, session.place(region)),
+        : explainFailure(detail, session.place(region)),
     );
   const listing = { subject, limit, found: runs.length, missing: missing.length, isBrief };
-  if (!isJson) terminal.print(newestLine(shown, Date.now()) ?? whyNone(session, listing));
+  if (!isJson) terminal.print(latestRunLine(shown, Date.now()) ?? explainEmptyHistory(session, listing));
   return missing.length === 0 ? 0 : 1;
 };
 
-const leftOut = "To include gdf's dry runs and game day retries, add --all.";
+const hiddenRunsHint = "To include gdf's dry runs and game day retries, add --all.";
 
 const runLines = (runs: readonly Run[], now: number): readonly Line[] =>
   table(
@@ -59,17 +59,17 @@ const runLines = (runs: readonly Run[], now: number): readonly Line[] =>
  * Repeats the latest run, because the first rows may have scrolled out of view. A held run must not hide a failover
  * that ran at the same time.
  */
-const newestLine = (runs: readonly Run[], now: number): Line | undefined => {
+const latestRunLine = (runs: readonly Run[], now: number): Line | undefined => {
   const run = runs.find(({ outcome }) => outcome !== 'held' && outcome !== 'planned') ?? runs[0];
   if (!run) return undefined;
   const { asked, datastore, region, startedAt, outcome } = run;
-  const which = run === runs[0] ? 'Latest' : 'Latest, excluding held runs and dry runs';
-  const what = `${asked}${datastore ? ` of ${datastore}` : ''} in ${region} at ${timeText(startedAt, now)}`;
-  return { text: `${which}: ${what}: ${outcome}.`, style: 'strong' };
+  const label = run === runs[0] ? 'Latest' : 'Latest, excluding held runs and dry runs';
+  const description = `${asked}${datastore ? ` of ${datastore}` : ''} in ${region} at ${timeText(startedAt, now)}`;
+  return { text: `${label}: ${description}: ${outcome}.`, style: 'strong' };
 };
 
 /** The workflows that act on a datastore or a backed-up cache. */
-const machinesOf = ({ config }: Session, subject: string): readonly string[] =>
+const relevantWorkflows = ({ config }: Session, subject: string): readonly string[] =>
   config.backups?.[subject] ? [names.restore] : [names.stateMachine, names.gameDay];
 
 interface Listing {
@@ -81,15 +81,15 @@ interface Listing {
 }
 
 /** Explains why no runs are shown. Pure. */
-export const whyNone = (
+export const explainEmptyHistory = (
   { flags }: Pick<Session, 'flags'>,
   { subject, limit, found, missing, isBrief }: Listing,
 ): string => {
   if (found >= limit)
     return `None of the latest runs belong to ${subject}.${limit < 100 ? ' To see more, add --limit 100.' : ''}`;
-  if (missing > 0) return `No runs were found in the Regions that responded.${isBrief ? ` ${leftOut}` : ''}`;
+  if (missing > 0) return `No runs were found in the Regions that responded.${isBrief ? ` ${hiddenRunsHint}` : ''}`;
   const command = [`${gdf} report`, subject].filter(Boolean).join(' ');
   return isBrief
-    ? `No runs were found. ${leftOut} For a run older than 90 days: ${command}${flags}`
+    ? `No runs were found. ${hiddenRunsHint} For a run older than 90 days: ${command}${flags}`
     : `No runs were started in the last 90 days. For an older run: ${command}${flags}`;
 };

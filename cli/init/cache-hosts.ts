@@ -24,24 +24,24 @@ export const cacheHosts = (
   caches: readonly NamedCache[],
   records: readonly Pick<FoundRecord, 'record' | 'host'>[],
 ): ReadonlyMap<string, CacheHost> => {
-  const hosts = new Map(caches.flatMap(({ name, clusters }) => clusters.flatMap((each) => endpointsOf(name, each))));
+  const hosts = new Map(caches.flatMap(({ name, clusters }) => clusters.flatMap((each) => listEndpoints(name, each))));
   const aliases = Map.groupBy(records, ({ host }) => host);
   // The loop also visits the entries that it adds.
-  for (const [host, behind] of hosts)
-    for (const { record } of aliases.get(host) ?? []) if (!hosts.has(record)) hosts.set(record, behind);
+  for (const [host, target] of hosts)
+    for (const { record } of aliases.get(host) ?? []) if (!hosts.has(record)) hosts.set(record, target);
   return hosts;
 };
 
-export const portOf = ({ group }: Cluster): number =>
+export const getClusterPort = ({ group }: Cluster): number =>
   (group.ConfigurationEndpoint ?? group.NodeGroups?.[0]?.PrimaryEndpoint)?.Port ?? 6379;
 
-const endpointsOf = (cache: string, cluster: Cluster): readonly (readonly [string, CacheHost])[] => {
+const listEndpoints = (cache: string, cluster: Cluster): readonly (readonly [string, CacheHost])[] => {
   const { ConfigurationEndpoint: configuration, NodeGroups: [shard] = [] } = cluster.group;
-  const as = (member: CacheHost['member'], hosts: readonly (string | undefined)[]) =>
+  const toEntries = (member: CacheHost['member'], hosts: readonly (string | undefined)[]) =>
     hosts.flatMap((host) => (host ? [[normalizeHost(host), { cache, cluster, member }] as const] : []));
   // A node's role can change, so its clients are given the host that accepts writes.
   const writers = [configuration?.Address, shard?.PrimaryEndpoint?.Address, ...(cluster.nodeHosts ?? [])];
   return configuration
-    ? as('configuration', writers)
-    : [...as('primary', writers), ...as('reader', [shard?.ReaderEndpoint?.Address])];
+    ? toEntries('configuration', writers)
+    : [...toEntries('primary', writers), ...toEntries('reader', [shard?.ReaderEndpoint?.Address])];
 };

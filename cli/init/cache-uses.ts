@@ -1,6 +1,6 @@
 import type { ContainerDefinition } from '@aws-sdk/client-ecs';
-import { hostsIn, normalizeHost } from '../../functions/shared/host.ts';
-import { type CacheHost, portOf } from './cache-hosts.ts';
+import { extractHosts, normalizeHost } from '../../functions/shared/host.ts';
+import { type CacheHost, getClusterPort } from './cache-hosts.ts';
 
 /**
  * Finds references to the caches in a task definition. Results never include a variable's value, which could be a
@@ -8,7 +8,7 @@ import { type CacheHost, portOf } from './cache-hosts.ts';
  */
 
 /** A cache host that is hard-coded in a container definition. */
-export interface FixedHost {
+export interface HardCodedHost {
   readonly host: CacheHost;
   readonly place: { readonly variable: string } | 'command' | 'entryPoint';
   /**
@@ -19,7 +19,7 @@ export interface FixedHost {
 }
 
 /** One of the failover's parameters, referenced in a container's `secrets`. */
-export interface ReadParameter {
+export interface ParameterReference {
   readonly variable: string;
   /** The parameter name. `cache` and `member` are its last two segments. */
   readonly parameter: string;
@@ -34,48 +34,52 @@ export interface ReadParameter {
 
 export interface ContainerUses {
   readonly container: string;
-  readonly fixed: readonly FixedHost[];
-  readonly reads: readonly ReadParameter[];
+  readonly fixed: readonly HardCodedHost[];
+  readonly reads: readonly ParameterReference[];
 }
 
 /** The hosts to search for, and the account and Region in which the task runs. */
-export interface Searching {
+export interface HostSearch {
   readonly hosts: ReadonlyMap<string, CacheHost>;
   readonly account: string;
   readonly region: string;
 }
 
 /** Pure. */
-export const usesIn = (definition: ContainerDefinition, searching: Searching): ContainerUses => {
+export const findCacheReferences = (definition: ContainerDefinition, search: HostSearch): ContainerUses => {
   const { name: container = '', environment = [], secrets = [] } = definition;
-  const { hosts } = searching;
-  const found = (text: string) =>
-    hostsIn(text, (name) => hosts.has(name)).flatMap((name) => {
+  const { hosts } = search;
+  const findHosts = (text: string) =>
+    extractHosts(text, (name) => hosts.has(name)).flatMap((name) => {
       const host = hosts.get(name);
       return host ? [{ name, host }] : [];
     });
   const inVariables = environment.flatMap(({ name: variable = '', value = '' }) =>
-    found(value).map((each) => ({ host: each.host, place: { variable }, replacement: replacementFor(value, each) })),
+    findHosts(value).map((each) => ({
+      host: each.host,
+      place: { variable },
+      replacement: findReplacement(value, each),
+    })),
   );
   const inCommands = (['entryPoint', 'command'] as const).flatMap((place) =>
-    found(definition[place]?.join(' ') ?? '').map(({ host }) => ({ host, place, replacement: undefined })),
+    findHosts(definition[place]?.join(' ') ?? '').map(({ host }) => ({ host, place, replacement: undefined })),
   );
   return {
     container,
     fixed: [...inVariables, ...inCommands],
-    reads: secrets.flatMap(({ name = '', valueFrom = '' }) => parameterIn(name, valueFrom, searching) ?? []),
+    reads: secrets.flatMap(({ name = '', valueFrom = '' }) => parseParameterReference(name, valueFrom, search) ?? []),
   };
 };
 
-const replacementFor = (
+const findReplacement = (
   value: string,
   { name, host: { member, cluster } }: { readonly name: string; readonly host: CacheHost },
-): FixedHost['replacement'] => {
+): HardCodedHost['replacement'] => {
   const text = normalizeHost(value).replace(`${name}.:`, `${name}:`);
   if (text === name) return member;
   // `url` and `address` point to the primary, so they would move read traffic there.
   if (member === 'reader') return undefined;
-  const port = portOf(cluster);
+  const port = getClusterPort(cluster);
   if (text === `${name}:${port}`) return 'address';
   const url = `${cluster.group.TransitEncryptionEnabled ? 'rediss' : 'redis'}://${name}`;
   // Clients default to port 6379 and to database 0.
@@ -83,11 +87,15 @@ const replacementFor = (
   return equivalents.includes(text.replace(/\/0$/, '')) ? 'url' : undefined;
 };
 
-const ourParameter = /^(?:arn:[\w-]+:ssm:([\w-]+:\d+):parameter)?(\/failover\/([\w-]+)\/([a-z-]+))(:.+)?$/;
+const failoverParameterPattern = /^(?:arn:[\w-]+:ssm:([\w-]+:\d+):parameter)?(\/failover\/([\w-]+)\/([a-z-]+))(:.+)?$/;
 
-const parameterIn = (variable: string, from: string, { region, account }: Searching): ReadParameter | undefined => {
-  const here = `${region}:${account}`;
-  const [, owner = here, parameter, cache = '', member = '', version] = ourParameter.exec(from) ?? [];
+const parseParameterReference = (
+  variable: string,
+  from: string,
+  { region, account }: HostSearch,
+): ParameterReference | undefined => {
+  const localOwner = `${region}:${account}`;
+  const [, owner = localOwner, parameter, cache = '', member = '', version] = failoverParameterPattern.exec(from) ?? [];
   if (parameter === undefined) return undefined;
-  return { variable, parameter, cache, member, isPinned: owner !== here || version !== undefined };
+  return { variable, parameter, cache, member, isPinned: owner !== localOwner || version !== undefined };
 };

@@ -1,28 +1,30 @@
-import { partitionFilledBy } from '../../functions/contract/aws-regions.ts';
+import { findExhaustedPartition } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { isTooLong } from '../../functions/publication/dns-change.ts';
-import { idOf } from './cache-names.ts';
+import { getClusterId } from './cache-names.ts';
 import { chooseRecord, type RecordChoice } from './choose-record.ts';
-import { ownSettings } from './compose-backups.ts';
-import { type Found, shardsOf, shortTtl } from './compose-config.ts';
+import { getHomeSettings } from './compose-backups.ts';
+import { type DiscoveredDatastore, getShardCount, shortTtl } from './compose-config.ts';
 import type { FoundRecord } from './find-record.ts';
-import type { RegionEstate } from './inventory.ts';
-import { networkAbroad } from './network-abroad.ts';
-import type { Surveyed } from './read-settings.ts';
+import type { RegionInventory } from './inventory.ts';
+import type { CacheDetails } from './read-settings.ts';
+import { chooseRecoveryNetwork } from './recovery-network.ts';
 
-interface FoundInAccount {
-  readonly found: readonly Found[];
+interface AccountFindings {
+  readonly found: readonly DiscoveredDatastore[];
   readonly records: readonly FoundRecord[];
-  readonly caches?: readonly Surveyed[];
-  readonly estates?: readonly RegionEstate[];
+  readonly caches?: readonly CacheDetails[];
+  readonly inventories?: readonly RegionInventory[];
   /** Whether the rules of every security group could be evaluated. */
   readonly areRulesKnown?: boolean;
 }
 
 /** Explains each setting that gdf chose instead of reading it from AWS, one per line. Pure. */
-export const choicesIn = (config: ConfigInput, account: FoundInAccount): readonly string[] => [
-  ...(config.backups && account.found.length === 0 ? [] : onDatastores(config, account)),
-  ...(account.caches ?? []).flatMap((cache) => onCache(cache, config, account).map((line) => `${cache.name}.${line}`)),
+export const explainChoices = (config: ConfigInput, account: AccountFindings): readonly string[] => [
+  ...(config.backups && account.found.length === 0 ? [] : explainDatastoreChoices(config, account)),
+  ...(account.caches ?? []).flatMap((cache) =>
+    explainCacheChoices(cache, config, account).map((line) => `${cache.name}.${line}`),
+  ),
   ...(config.backups
     ? [
         "every: '1d' and keep: 2, so a restore loses up to a day of writes and can go back about two days. Restored sessions that last less than a day may all have expired, and completed jobs in a queue will run again",
@@ -37,20 +39,22 @@ export const choicesIn = (config: ConfigInput, account: FoundInAccount): readonl
   `network: the functions run in the same subnets and security groups as the caches${account.areRulesKnown ? '' : '. gdf could not check every group. Each group must allow the cache port from itself (ingress) and to itself (egress). Cache security groups often lack the egress rule'}`,
 ];
 
-const onDatastores = (
+const explainDatastoreChoices = (
   { regions, witness, datastores, approveInConsole }: ConfigInput,
-  { found, records }: FoundInAccount,
+  { found, records }: AccountFindings,
 ): readonly string[] => [
   witness === undefined
-    ? `witness: none, because ${whyNoWitness(regions)}`
+    ? `witness: none, because ${explainMissingWitness(regions)}`
     : `witness: ${witness}, which has no members and accepts these credentials. A small stack is deployed there`,
   ...Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, access, functionMemory }]) => {
-    const clusters = clustersOf(found, globalReplicationGroupId);
+    const clusters = findClusters(found, globalReplicationGroupId);
     return [
       `preference: ${preference?.join(', ')}; the current primary comes last`,
-      ...onLogin(access.auth),
-      ...(functionMemory ? [`functionMemory: ${functionMemory} MB, to read ${shardsOf(clusters)} shards in time`] : []),
-      ...onRecords(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
+      ...explainAuthChoice(access.auth),
+      ...(functionMemory
+        ? [`functionMemory: ${functionMemory} MB, to read ${getShardCount(clusters)} shards in time`]
+        : []),
+      ...explainRecordChoice(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
     ].map((line) => `${name}.${line}`);
   }),
   "policy: 'approve', so that each promotion requires your approval",
@@ -63,21 +67,23 @@ const onDatastores = (
     : 'approveInConsole: not set, because a configuration is already deployed. See SECURITY.md for who would be able to approve',
 ];
 
-const onCache = (
-  cache: Surveyed,
+const explainCacheChoices = (
+  cache: CacheDetails,
   { backups = {} }: ConfigInput,
-  { records, estates = [] }: FoundInAccount,
+  { records, inventories = [] }: AccountFindings,
 ): readonly string[] => {
   const { name, cluster, away, abroad } = cache;
   const { restore, access, functionMemory } = backups[name] ?? {};
   const spare = restore?.[cluster.region]?.spare ?? '';
-  const own = ownSettings(cache);
-  const lacking = [
-    own.parameterGroup && !abroad.parameterGroup && `a parameter group equivalent to ${own.parameterGroup}`,
-    own.userGroup && !abroad.userGroup && `a user group with the same users as ${own.userGroup}`,
-    own.kmsKey && !abroad.kmsKey && 'a KMS key, as in the home Region',
+  const homeSettings = getHomeSettings(cache);
+  const missing = [
+    homeSettings.parameterGroup &&
+      !abroad.parameterGroup &&
+      `a parameter group equivalent to ${homeSettings.parameterGroup}`,
+    homeSettings.userGroup && !abroad.userGroup && `a user group with the same users as ${homeSettings.userGroup}`,
+    homeSettings.kmsKey && !abroad.kmsKey && 'a KMS key, as in the home Region',
   ].filter(Boolean);
-  const { reasons } = networkAbroad(cache, estates);
+  const { reasons } = chooseRecoveryNetwork(cache, inventories);
   return [
     cluster.kind === 'node' &&
       "kind: 'node', so a restore creates a single-node replication group with a different endpoint",
@@ -85,16 +91,16 @@ const onCache = (
       cluster.securityGroups.length === 0 &&
       `restore.${cluster.region}: the cache does not report a security group, so fill in the default security group of ${cluster.vpc}`,
     away && `restore.${away}: ${reasons.join('; ')}`,
-    away && lacking.length > 0 && `restore.${away}: create or specify ${lacking.join(', and ')}`,
-    !spare.startsWith(idOf(cluster)) &&
+    away && missing.length > 0 && `restore.${away}: create or specify ${missing.join(', and ')}`,
+    !spare.startsWith(getClusterId(cluster)) &&
       `restore.${cluster.region}.spare: ${spare}, because the first ID is too long for a suffix. Your policies must match both IDs`,
-    ...onLogin(access?.auth),
-    functionMemory && `functionMemory: ${functionMemory} MB, to read ${shardsOf([cluster])} shards in time`,
-    ...onRecords(chooseRecord([cluster], records)).map((line) => `dns: ${line}`),
+    ...explainAuthChoice(access?.auth),
+    functionMemory && `functionMemory: ${functionMemory} MB, to read ${getShardCount([cluster])} shards in time`,
+    ...explainRecordChoice(chooseRecord([cluster], records)).map((line) => `dns: ${line}`),
   ].filter((line) => typeof line === 'string');
 };
 
-const onLogin = (auth: ConfigInput['datastores'][string]['access']['auth'] = 'none'): readonly string[] => {
+const explainAuthChoice = (auth: ConfigInput['datastores'][string]['access']['auth'] = 'none'): readonly string[] => {
   if (auth === 'none') return [];
   return 'iam' in auth
     ? [
@@ -106,7 +112,7 @@ const onLogin = (auth: ConfigInput['datastores'][string]['access']['auth'] = 'no
 };
 
 /** Lists settings that most users want but that gdf cannot derive from the account. */
-export const worthAdding = ({ datastores, backups }: ConfigInput): readonly string[] => [
+export const listSuggestedSettings = ({ datastores, backups }: ConfigInput): readonly string[] => [
   'runbook: the URL of your copy of the runbook. Every page and alarm links to it',
   ...(Object.keys(datastores).length > 0
     ? [
@@ -119,39 +125,39 @@ export const worthAdding = ({ datastores, backups }: ConfigInput): readonly stri
   'dashboard: true, for a CloudWatch dashboard in each Region',
 ];
 
-const whyNoWitness = (regions: readonly string[]): string =>
-  partitionFilledBy(regions)
+const explainMissingWitness = (regions: readonly string[]): string =>
+  findExhaustedPartition(regions)
     ? "this partition has no third Region, so automation cannot be 'auto'"
     : 'none of the Regions without members responded. Specify one that your account can use';
 
-const onRecords = ({ taken, undecided, leftOut }: RecordChoice): readonly string[] => [
+const explainRecordChoice = ({ taken, undecided, leftOut }: RecordChoice): readonly string[] => [
   taken
-    ? `${named(taken)}, the only simple CNAME record found that points to the primary${onTtl(taken)}`
+    ? `${describeRecord(taken)}, the only simple CNAME record found that points to the primary${explainTtl(taken)}`
     : undecided.length > 0
-      ? `'none', because several records point to the primary: ${undecided.map(named).join(', ')}`
+      ? `'none', because several records point to the primary: ${undecided.map(describeRecord).join(', ')}`
       : "'none', because no simple CNAME record that points to the primary was found. Clients must read the parameter",
-  ...leftOut.map((record) => `${named(record)} is not used: ${record.why}`),
+  ...leftOut.map((record) => `${describeRecord(record)} is not used: ${record.why}`),
 ];
 
 /** A failover preserves the TTL of an existing DNS record, unless the TTL is too long. */
-const onTtl = ({ ttl }: FoundRecord): string => {
+const explainTtl = ({ ttl }: FoundRecord): string => {
   if (ttl <= shortTtl) return '';
   return isTooLong({ ttl })
     ? `. Its TTL of ${ttl} s changes to ${shortTtl} s after you deploy`
     : `. Its TTL is not changed, so clients can take up to ${ttl} s to follow a failover. Lower the TTL to ${shortTtl} s in Route 53`;
 };
 
-const named = ({ record, zone }: FoundRecord): string => `${record} in zone ${zone}`;
+const describeRecord = ({ record, zone }: FoundRecord): string => `${record} in zone ${zone}`;
 
 /** Lists the settings that only the user can decide. The configuration is valid without them. Pure. */
-export const openChoicesIn = (
+export const listOpenChoices = (
   { datastores }: ConfigInput,
-  { found, records, caches = [], isAllDnsRead }: FoundInAccount & { readonly isAllDnsRead: boolean },
+  { found, records, caches = [], isAllDnsRead }: AccountFindings & { readonly isAllDnsRead: boolean },
 ): readonly string[] =>
   [
     ...Object.entries(datastores).map(([name, { globalReplicationGroupId }]) => ({
       path: `datastores.${name}`,
-      clusters: clustersOf(found, globalReplicationGroupId),
+      clusters: findClusters(found, globalReplicationGroupId),
     })),
     ...caches.map(({ name, cluster }) => ({ path: `backups.${name}`, clusters: [cluster] })),
   ].flatMap(({ path, clusters }) => {
@@ -161,5 +167,5 @@ export const openChoicesIn = (
       : [`${path}.dns: if writers use a DNS record, replace 'none' with its { zone, record }`];
   });
 
-const clustersOf = (found: readonly Found[], id: string): Found['clusters'] =>
+const findClusters = (found: readonly DiscoveredDatastore[], id: string): DiscoveredDatastore['clusters'] =>
   found.find((each) => each.id === id)?.clusters ?? [];

@@ -14,29 +14,31 @@ export interface RecordChoice {
  * endpoint. The first cluster is the primary. Pure.
  */
 export const chooseRecord = (clusters: readonly Cluster[], records: readonly FoundRecord[]): RecordChoice => {
-  const judged = records.flatMap((record) => {
-    const cluster = clusters.find((each) => [writerOf(each), readerOf(each)].includes(record.host));
-    return cluster ? [{ ...record, why: objectionTo(record, { cluster, isPrimary: cluster === clusters[0] }) }] : [];
+  const evaluated = records.flatMap((record) => {
+    const cluster = clusters.find((each) => [writerEndpoint(each), readerEndpoint(each)].includes(record.host));
+    return cluster
+      ? [{ ...record, why: findExclusionReason(record, { cluster, isPrimary: cluster === clusters[0] }) }]
+      : [];
   });
-  const fit = judged.filter(({ why }) => why === undefined);
+  const eligible = evaluated.filter(({ why }) => why === undefined);
   return {
-    taken: fit.length === 1 ? fit[0] : undefined,
-    undecided: fit.length > 1 ? fit : [],
-    leftOut: judged.flatMap(({ why, ...record }) => (why === undefined ? [] : [{ ...record, why }])),
+    taken: eligible.length === 1 ? eligible[0] : undefined,
+    undecided: eligible.length > 1 ? eligible : [],
+    leftOut: evaluated.flatMap(({ why, ...record }) => (why === undefined ? [] : [{ ...record, why }])),
   };
 };
 
-const objectionTo = (
+const findExclusionReason = (
   { host, isRouted }: FoundRecord,
   { cluster, isPrimary }: { readonly cluster: Cluster; readonly isPrimary: boolean },
 ): string | undefined => {
   if (isRouted) return `it points to ${cluster.region} through a routing policy, which a failover cannot update`;
-  if (host !== writerOf(cluster)) return `it points to the reader endpoint in ${cluster.region}`;
+  if (host !== writerEndpoint(cluster)) return `it points to the reader endpoint in ${cluster.region}`;
   return isPrimary ? undefined : `it points to the secondary in ${cluster.region}`;
 };
 
-const writerOf = ({ group }: Cluster): string | undefined =>
+const writerEndpoint = ({ group }: Cluster): string | undefined =>
   (group.ConfigurationEndpoint ?? group.NodeGroups?.[0]?.PrimaryEndpoint)?.Address?.toLowerCase();
 
-const readerOf = ({ group }: Cluster): string | undefined =>
+const readerEndpoint = ({ group }: Cluster): string | undefined =>
   group.NodeGroups?.[0]?.ReaderEndpoint?.Address?.toLowerCase();

@@ -8,7 +8,7 @@ import type { FoundService } from './read-services.ts';
 export interface CacheClient extends FoundService {
   readonly cache: string;
   /** The reason why the service is not added to `ecsServices`, and how to fix it. Undefined if it is added. */
-  readonly whyUnlisted?: string | undefined;
+  readonly exclusionReason?: string | undefined;
 }
 
 /**
@@ -20,49 +20,53 @@ export const chooseServices = (services: readonly FoundService[], config: Config
     .toSorted((a, b) => `${a.region} ${serviceName(a)}`.localeCompare(`${b.region} ${serviceName(b)}`, 'en'))
     .flatMap((service) =>
       caches.flatMap(([cache, { replicationGroups }]) => {
-        const client = { ...service, cache, containers: service.containers.map((each) => about(cache, each)) };
+        const client = { ...service, cache, containers: service.containers.map((each) => filterByCache(cache, each)) };
         if (!client.containers.some(usesHost)) return [];
-        return [{ ...client, whyUnlisted: objectionTo(client, Object.keys(replicationGroups)) }];
+        return [{ ...client, exclusionReason: findExclusionReason(client, Object.keys(replicationGroups)) }];
       }),
     );
-  const kept = withinLimit(clients.filter(({ whyUnlisted }) => whyUnlisted === undefined));
+  const kept = withinLimit(clients.filter(({ exclusionReason }) => exclusionReason === undefined));
   const tooMany = `a configuration can list at most ${maxServices} services per Region. See docs/restart.md#limits`;
-  return clients.map((each) => (each.whyUnlisted || kept.has(each) ? each : { ...each, whyUnlisted: tooMany }));
+  return clients.map((each) => (each.exclusionReason || kept.has(each) ? each : { ...each, exclusionReason: tooMany }));
 };
 
 /** Adds `ecsServices` to each cache in the configuration that has eligible services. Pure. */
 export const withServices = (config: ConfigInput, clients: readonly CacheClient[]): ConfigInput => {
-  const added = <Cache extends object>(caches: Readonly<Record<string, Cache>>): Record<string, Cache> =>
+  const addServices = <Cache extends object>(caches: Readonly<Record<string, Cache>>): Record<string, Cache> =>
     Object.fromEntries(
       Object.entries(caches).map(([name, cache]) => {
-        const listed = clients.filter((each) => each.cache === name && each.whyUnlisted === undefined);
-        const ecsServices = [...Map.groupBy(listed, ({ region }) => region)].map(([region, these]) => [
+        const listed = clients.filter((each) => each.cache === name && each.exclusionReason === undefined);
+        const ecsServices = [...Map.groupBy(listed, ({ region }) => region)].map(([region, group]) => [
           region,
-          these.map(({ cluster, service }) => ({ cluster, service })),
+          group.map(({ cluster, service }) => ({ cluster, service })),
         ]);
         return [name, listed.length > 0 ? { ...cache, ecsServices: Object.fromEntries(ecsServices) } : cache];
       }),
     );
-  return { ...config, datastores: added(config.datastores), ...(config.backups && { backups: added(config.backups) }) };
+  return {
+    ...config,
+    datastores: addServices(config.datastores),
+    ...(config.backups && { backups: addServices(config.backups) }),
+  };
 };
 
 /** Whether a service already reads its host from a parameter in its own Region. Pure. */
 export const readsHost = ({ containers }: CacheClient): boolean =>
-  containers.some(({ reads }) => reads.some(({ member, isPinned }) => withHost.includes(member) && !isPinned));
+  containers.some(({ reads }) => reads.some(({ member, isPinned }) => hostParameters.includes(member) && !isPinned));
 
 /** The parameters that contain a host. `endpoint` is the JSON parameter. */
-const withHost: readonly string[] = ['endpoint', ...membersWithHost];
+const hostParameters: readonly string[] = ['endpoint', ...membersWithHost];
 
-const about = (cache: string, { container, fixed, reads }: ContainerUses): ContainerUses => ({
+const filterByCache = (cache: string, { container, fixed, reads }: ContainerUses): ContainerUses => ({
   container,
   fixed: fixed.filter(({ host }) => host.cache === cache),
   reads: reads.filter((each) => each.cache === cache),
 });
 
 export const usesHost = ({ fixed, reads }: ContainerUses): boolean =>
-  fixed.length > 0 || reads.some(({ member }) => withHost.includes(member));
+  fixed.length > 0 || reads.some(({ member }) => hostParameters.includes(member));
 
-const objectionTo = (client: CacheClient, regions: readonly string[]): string | undefined => {
+const findExclusionReason = (client: CacheClient, regions: readonly string[]): string | undefined => {
   const { region, cluster, service, controller, hasShortArn, containers } = client;
   const writers = containers.flatMap(({ fixed }) => fixed).filter(({ host }) => host.member !== 'reader');
   if (!regions.includes(region))
@@ -80,8 +84,8 @@ const objectionTo = (client: CacheClient, regions: readonly string[]): string | 
 const withinLimit = (clients: readonly CacheClient[]): ReadonlySet<CacheClient> => {
   const readyFirst = clients.toSorted((a, b) => Number(readsHost(b)) - Number(readsHost(a)));
   return new Set(
-    [...Map.groupBy(readyFirst, ({ region }) => region).values()].flatMap((these) =>
-      [...Map.groupBy(these, serviceName).values()].slice(0, maxServices).flat(),
+    [...Map.groupBy(readyFirst, ({ region }) => region).values()].flatMap((group) =>
+      [...Map.groupBy(group, serviceName).values()].slice(0, maxServices).flat(),
     ),
   );
 };

@@ -1,35 +1,37 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
-import { toFillIn } from '../../functions/contract/placeholders.ts';
+import { initPlaceholder } from '../../functions/contract/placeholders.ts';
 import { gdf } from '../programs.ts';
-import { regionToFillIn } from './compose-backups.ts';
+import { regionPlaceholder } from './compose-backups.ts';
 
 /**
  * Lists the problems that make a configuration invalid. All placeholders share one line, because they are easy to find
  * in the file. Pure.
  */
-export const problemsOf = (config: ConfigInput): readonly string[] => {
-  const open = Object.entries(config.backups ?? {}).filter(([, cache]) => regionToFillIn in cache.replicationGroups);
-  if (open.length > 0)
+export const listConfigProblems = (config: ConfigInput): readonly string[] => {
+  const withoutRegion = Object.entries(config.backups ?? {}).filter(
+    ([, cache]) => regionPlaceholder in cache.replicationGroups,
+  );
+  if (withoutRegion.length > 0)
     return [
-      `no recovery Region is specified for ${open.map(([name]) => name).join(', ')}. Delete the file and run this command again with --backup-region REGION, so that gdf can look up the network in that Region. If that Region also has caches, specify two Regions: REGION,REGION`,
-      `or replace ${regionToFillIn} and each ${toFillIn} manually. ${gdf} validate lists the remaining placeholders`,
+      `no recovery Region is specified for ${withoutRegion.map(([name]) => name).join(', ')}. Delete the file and run this command again with --backup-region REGION, so that gdf can look up the network in that Region. If that Region also has caches, specify two Regions: REGION,REGION`,
+      `or replace ${regionPlaceholder} and each ${initPlaceholder} manually. ${gdf} validate lists the remaining placeholders`,
     ];
   const problems = validate(config);
   const parts = Object.entries({ ...config.datastores, ...config.backups });
   const unfilled = [
-    ...(config.account === toFillIn ? ['account'] : []),
+    ...(config.account === initPlaceholder ? ['account'] : []),
     ...parts.filter(hasPlaceholder).map(([name]) => name),
   ];
   if (unfilled.length === 0) return problems;
   return [
-    `replace each ${toFillIn} in ${unfilled.join(', ')}. To list the remaining placeholders: ${gdf} validate`,
+    `replace each ${initPlaceholder} in ${unfilled.join(', ')}. To list the remaining placeholders: ${gdf} validate`,
     // In a long list, the last line is only a count of the remaining problems.
-    ...problems.filter((line) => line.includes('expected ') && !line.includes(toFillIn)),
+    ...problems.filter((line) => line.includes('expected ') && !line.includes(initPlaceholder)),
   ];
 };
 
-const hasPlaceholder = (value: unknown): boolean => JSON.stringify(value).includes(`"${toFillIn}"`);
+const hasPlaceholder = (value: unknown): boolean => JSON.stringify(value).includes(`"${initPlaceholder}"`);
 
 const validate = (config: ConfigInput): readonly string[] => {
   try {

@@ -8,8 +8,8 @@ import {
 import { allPages } from '../../functions/aws/paginate.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { normalizeHost } from '../../functions/shared/host.ts';
-import { type Aws, askInTime } from '../aws/reach-aws.ts';
-import { despiteThrottling, type Unread } from './unread.ts';
+import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
+import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 
 /** A CNAME record and its target host. */
 export interface FoundRecord {
@@ -23,10 +23,10 @@ export interface FoundRecord {
 
 interface Findings {
   readonly records: readonly FoundRecord[];
-  readonly unread: readonly Unread[];
+  readonly unread: readonly ReadFailure[];
 }
 
-type Ask = <T>(call: (client: Route53Client) => Promise<T>) => Promise<CallResult<T>>;
+type CallRoute53 = <T>(call: (client: Route53Client) => Promise<T>) => Promise<CallResult<T>>;
 
 /** The maximum number of pages (300 records each) read from each zone. */
 const maxPages = 10;
@@ -34,8 +34,9 @@ const maxPages = 10;
 /** Lists the CNAME records in the account's hosted zones. Read-only, and never rejects. */
 export const findRecords = async (aws: Aws, region: string): Promise<Findings> => {
   const client = aws.connect(Route53Client, region);
-  const ask: Ask = (call) => askInTime(aws, 'Route 53', () => despiteThrottling(() => call(client)));
-  const zones = await ask((client) =>
+  const callRoute53: CallRoute53 = (call) =>
+    callWithTimeout(aws, 'Route 53', () => retryIfThrottled(() => call(client)));
+  const zones = await callRoute53((client) =>
     allPages(
       (Marker) => client.send(new ListHostedZonesCommand({ Marker })),
       (page) => page.NextMarker,
@@ -46,21 +47,21 @@ export const findRecords = async (aws: Aws, region: string): Promise<Findings> =
   const read: Findings[] = [];
   // Read the zones sequentially to stay within the Route 53 quota.
   for (const { Id = '' } of zones.value.flatMap((page) => page.HostedZones ?? []))
-    read.push(await readZone(ask, Id.replace(/^\/hostedzone\//, '')));
+    read.push(await readZone(callRoute53, Id.replace(/^\/hostedzone\//, '')));
   return { records: read.flatMap(({ records }) => records), unread: read.flatMap(({ unread }) => unread) };
 };
 
-const readZone = async (ask: Ask, zone: string): Promise<Findings> => {
+const readZone = async (callRoute53: CallRoute53, zone: string): Promise<Findings> => {
   const records: FoundRecord[] = [];
   let next: ListResourceRecordSetsCommandInput = { HostedZoneId: zone };
-  const stopped = (detail: string): Findings => {
+  const partialResult = (detail: string): Findings => {
     const rest = next.StartRecordName === undefined ? '' : ` from ${next.StartRecordName} onwards`;
     return { records, unread: [{ what: `the zone ${zone}${rest}`, detail }] };
   };
   for (let pages = 0; pages < maxPages; pages++) {
-    const page = await ask((client) => client.send(new ListResourceRecordSetsCommand(next)));
-    if (page.outcome !== 'answered') return stopped(page.detail);
-    records.push(...cnamesIn(zone, page.value));
+    const page = await callRoute53((client) => client.send(new ListResourceRecordSetsCommand(next)));
+    if (page.outcome !== 'answered') return partialResult(page.detail);
+    records.push(...extractCnames(zone, page.value));
     const { IsTruncated, NextRecordName, NextRecordType, NextRecordIdentifier } = page.value;
     if (!IsTruncated) return { records, unread: [] };
     next = {
@@ -70,10 +71,10 @@ const readZone = async (ask: Ask, zone: string): Promise<Findings> => {
       StartRecordIdentifier: NextRecordIdentifier,
     };
   }
-  return stopped(`only the first ${maxPages} pages of a zone are read`);
+  return partialResult(`only the first ${maxPages} pages of a zone are read`);
 };
 
-const cnamesIn = (zone: string, { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput): FoundRecord[] =>
+const extractCnames = (zone: string, { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput): FoundRecord[] =>
   ResourceRecordSets.filter(({ Type }) => Type === 'CNAME').map(
     ({ Name = '', TTL = 60, ResourceRecords = [], SetIdentifier }) => ({
       zone,

@@ -31,7 +31,7 @@ export interface SubnetGroup extends Omit<Network, 'securityGroups'> {
 }
 
 /** The caches in one Region. */
-export interface RegionEstate {
+export interface RegionInventory {
   readonly region: Region;
   /** Undefined if they could not be listed. */
   readonly globals: readonly GlobalReplicationGroup[] | undefined;

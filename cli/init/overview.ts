@@ -1,11 +1,11 @@
-import { deploymentText } from '../../functions/contract/deployment.ts';
+import { describeDeployment } from '../../functions/contract/deployment.ts';
 import { type Line, table } from '../text.ts';
-import { idOf } from './cache-names.ts';
-import type { Found } from './compose-config.ts';
+import { getClusterId } from './cache-names.ts';
+import type { DiscoveredDatastore } from './compose-config.ts';
 import { uniqueName } from './compose-config.ts';
-import type { Protected } from './read-protected.ts';
-import type { Planned } from './read-settings.ts';
-import { type Choices, hasNamesake, onNamesake } from './select.ts';
+import type { ProtectedCache } from './read-protected.ts';
+import type { CacheToBackUp } from './read-settings.ts';
+import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.ts';
 
 /**
  * The monthly cost when idle, in US dollars, from `npm run bench -- cost`. A test checks these values against
@@ -19,18 +19,18 @@ export const monthlyUsd = {
   gigabyte: 0.69,
 } as const;
 
-interface Taken {
-  readonly found: readonly Found[];
-  readonly planned: readonly Planned[];
+interface Selection {
+  readonly found: readonly DiscoveredDatastore[];
+  readonly planned: readonly CacheToBackUp[];
 }
 
 /**
  * Builds a table of every cache in the account, showing how it is protected and at what cost, or why it is not. Pure.
  */
-export const overviewOf = (choices: Choices, taken: Taken): readonly Line[] => {
+export const formatProtectionTable = (choices: AccountCaches, selected: Selection): readonly Line[] => {
   const rows = [
-    ...datastoreRows(choices, taken),
-    ...cacheRows(choices, taken),
+    ...datastoreRows(choices, selected),
+    ...cacheRows(choices, selected),
     ...choices.leftOut.map(({ id, region, why }) => [id, region, '', `nothing: ${why}`]),
   ];
   if (rows.length === 0) return [];
@@ -41,7 +41,7 @@ export const overviewOf = (choices: Choices, taken: Taken): readonly Line[] => {
       titles,
       rows.toSorted((a, b) => Number(!a[2]) - Number(!b[2])),
     ),
-    ...costLines(taken.found.length, taken.planned.length),
+    ...costLines(selected.found.length, selected.planned.length),
   ];
 };
 
@@ -53,27 +53,32 @@ export const totalUsd = (datastores: number, caches: number): number => {
     : cache.first + (caches - 1) * cache.further;
 };
 
-const datastoreRows = ({ all, deployed }: Choices, { found }: Taken): readonly string[][] =>
-  all.map((one) => {
-    const [name, regions] = [uniqueName(one, all), one.clusters.map(({ region }) => region)];
+const datastoreRows = ({ all, deployed }: AccountCaches, { found }: Selection): readonly string[][] =>
+  all.map((datastore) => {
+    const [name, regions] = [uniqueName(datastore, all), datastore.clusters.map(({ region }) => region)];
     const [primary = '', ...secondaries] = regions;
     const owner = deployed.find((each) => each.name === name && regions.includes(each.region));
-    return found.includes(one)
-      ? [one.id, primary, usd(monthlyUsd.datastore.further), `failover to ${secondaries.join(' or ')}, as ${name}`]
-      : [one.id, primary, '', whyUntaken(owner, `specify ${name}`)];
+    return found.includes(datastore)
+      ? [
+          datastore.id,
+          primary,
+          usd(monthlyUsd.datastore.further),
+          `failover to ${secondaries.join(' or ')}, as ${name}`,
+        ]
+      : [datastore.id, primary, '', explainExclusion(owner, `specify ${name}`)];
   });
 
-const cacheRows = ({ candidates, deployed }: Choices, { found, planned }: Taken): readonly string[][] => {
-  const taken = [...found.flatMap(({ clusters }) => clusters), ...planned.map(({ cluster }) => cluster)];
+const cacheRows = ({ candidates, deployed }: AccountCaches, { found, planned }: Selection): readonly string[][] => {
+  const selected = [...found.flatMap(({ clusters }) => clusters), ...planned.map(({ cluster }) => cluster)];
   return candidates.map((cache) => {
     const { name, cluster } = cache;
-    const place = [idOf(cluster), cluster.region];
+    const place = [getClusterId(cluster), cluster.region];
     const plan = planned.find((each) => each.name === name);
     const owner = deployed.find((each) => each.name === name && each.region === cluster.region);
-    const how = hasNamesake(cache, taken) ? onNamesake(cache) : `specify ${name}, or add --all`;
+    const hint = hasIdConflict(cache, selected) ? describeIdConflict(cache) : `specify ${name}, or add --all`;
     return plan
       ? [...place, usd(monthlyUsd.cache.further), `daily backups in ${plan.away ?? 'a Region to fill in'}, as ${name}`]
-      : [...place, '', whyUntaken(owner, how)];
+      : [...place, '', explainExclusion(owner, hint)];
   });
 };
 
@@ -88,7 +93,7 @@ const costLines = (datastores: number, caches: number): readonly Line[] => {
   ];
 };
 
-const whyUntaken = (owner: Protected | undefined, how: string): string =>
-  owner ? `not by this file: ${deploymentText(owner.deployment)} protects ${owner.name}` : `nothing yet: ${how}`;
+const explainExclusion = (owner: ProtectedCache | undefined, hint: string): string =>
+  owner ? `not by this file: ${describeDeployment(owner.deployment)} protects ${owner.name}` : `nothing yet: ${hint}`;
 
 const usd = (amount: number): string => amount.toFixed(2);

@@ -10,10 +10,10 @@ import { allPages } from '../../functions/aws/paginate.ts';
 import type { EcsService } from '../../functions/contract/ecs-services.ts';
 import type { CallResult, Clock } from '../../functions/ports.ts';
 import { attempt, isDenial } from '../../functions/shared/call-result.ts';
-import type { Aws } from '../aws/reach-aws.ts';
-import { atMost, rateLimit } from '../in-turns.ts';
-import { type ContainerUses, type Searching, usesIn } from './cache-uses.ts';
-import { despiteThrottling, type Unread } from './unread.ts';
+import type { Aws } from '../aws/connect-to-aws.ts';
+import { mapWithConcurrency, rateLimit } from '../concurrency.ts';
+import { type ContainerUses, findCacheReferences, type HostSearch } from './cache-uses.ts';
+import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 
 /** An ECS service and the cache references in its task definition. */
 export interface FoundService extends EcsService, Definition {
@@ -28,7 +28,7 @@ interface Definition {
   readonly hasExecutionRole: boolean;
 }
 
-interface Search extends Searching {
+interface Search extends HostSearch {
   readonly clock: Clock;
   /** Called after each response. */
   readonly onProgress: (text: string) => void;
@@ -40,7 +40,7 @@ interface Search extends Searching {
  */
 const callsPerSecond = 15;
 /** Enough to sustain that rate if each response takes half a second. */
-const callsAtOnce = 8;
+const maxConcurrentCalls = 8;
 /** The maximum page size of a list call, and the maximum batch size of `DescribeServices`. */
 const [maxResults, maxDescribed] = [100, 10];
 
@@ -48,36 +48,38 @@ const [maxResults, maxDescribed] = [100, 10];
 export const readServices = async (
   aws: Pick<Aws, 'connect'>,
   search: Search,
-): Promise<{ readonly services: readonly FoundService[]; readonly unread: readonly Unread[] }> => {
+): Promise<{ readonly services: readonly FoundService[]; readonly unread: readonly ReadFailure[] }> => {
   const { region, clock } = search;
   const client = aws.connect(ECSClient, region);
-  const nextTurn = rateLimit(clock, callsPerSecond);
-  const ecs: Ecs = (call) => despiteThrottling(() => nextTurn().then(() => call(client)));
-  const clusters = await attempt(() => clustersIn(ecs));
+  const awaitSlot = rateLimit(clock, callsPerSecond);
+  const ecs: Ecs = (call) => retryIfThrottled(() => awaitSlot().then(() => call(client)));
+  const clusters = await attempt(() => listClusters(ecs));
   if (clusters.outcome !== 'answered')
     return { services: [], unread: [{ what: 'the ECS clusters', region, detail: clusters.detail }] };
-  const listed = await servicesOf(ecs, clusters.value, search);
-  const arns = [...new Set(listed.services.flatMap(({ described }) => definitionOf(described) ?? []))];
-  const { definitions, unread } = await definitionsOf(ecs, arns, search);
+  const listed = await listServices(ecs, clusters.value, search);
+  const arns = [...new Set(listed.services.flatMap(({ described }) => getTaskDefinitionArn(described) ?? []))];
+  const { definitions, unread } = await readTaskDefinitions(ecs, arns, search);
   const services = listed.services.flatMap(({ cluster, described }) => {
-    const definition = definitions.get(definitionOf(described) ?? '');
+    const definition = definitions.get(getTaskDefinitionArn(described) ?? '');
     const { serviceName: service = '', serviceArn = '', deploymentController } = described;
     const hasShortArn = serviceArn.split('/').length === 2;
     return definition
       ? [{ region, cluster, service, controller: deploymentController?.type ?? 'ECS', hasShortArn, ...definition }]
       : [];
   });
-  const without = listed.services.filter(({ described }) => !definitionOf(described));
-  const what = `the ECS services ${someOf(without.map(({ cluster, described }) => `${cluster}/${described.serviceName}`))}`;
-  const unnamed =
-    without.length > 0 ? [{ what, region, detail: `${region} does not report a task definition for them` }] : [];
-  return { services, unread: [...listed.unread, ...unnamed, ...unread] };
+  const withoutDefinition = listed.services.filter(({ described }) => !getTaskDefinitionArn(described));
+  const what = `the ECS services ${abbreviateList(withoutDefinition.map(({ cluster, described }) => `${cluster}/${described.serviceName}`))}`;
+  const missingDefinitions =
+    withoutDefinition.length > 0
+      ? [{ what, region, detail: `${region} does not report a task definition for them` }]
+      : [];
+  return { services, unread: [...listed.unread, ...missingDefinitions, ...unread] };
 };
 
 /** Sends a call, subject to the rate limit. */
 type Ecs = <T>(call: (client: ECSClient) => Promise<T>) => Promise<T>;
 
-const clustersIn = async (ecs: Ecs): Promise<readonly string[]> => {
+const listClusters = async (ecs: Ecs): Promise<readonly string[]> => {
   const pages = await allPages(
     (nextToken) => ecs((client) => client.send(new ListClustersCommand({ maxResults, nextToken }))),
     (page) => page.nextToken,
@@ -85,7 +87,7 @@ const clustersIn = async (ecs: Ecs): Promise<readonly string[]> => {
   return pages.flatMap(({ clusterArns = [] }) => clusterArns.map((arn) => arn.slice(arn.indexOf('/') + 1)));
 };
 
-const servicesOf = async (ecs: Ecs, clusters: readonly string[], { region, onProgress }: Search) => {
+const listServices = async (ecs: Ecs, clusters: readonly string[], { region, onProgress }: Search) => {
   const services: { readonly cluster: string; readonly described: Service }[] = [];
   const readCluster = async (cluster: string): Promise<void> => {
     const pages = await allPages(
@@ -93,8 +95,8 @@ const servicesOf = async (ecs: Ecs, clusters: readonly string[], { region, onPro
       (page) => page.nextToken,
     );
     const arns = [...new Set(pages.flatMap(({ serviceArns = [] }) => serviceArns))];
-    for (let at = 0; at < arns.length; at += maxDescribed) {
-      const batch = { cluster, services: arns.slice(at, at + maxDescribed) };
+    for (let index = 0; index < arns.length; index += maxDescribed) {
+      const batch = { cluster, services: arns.slice(index, index + maxDescribed) };
       const { services: all = [] } = await ecs((client) => client.send(new DescribeServicesCommand(batch)));
       // ECS continues to list a deleted service for a while.
       services.push(...all.filter(({ status }) => status === 'ACTIVE').map((described) => ({ cluster, described })));
@@ -103,24 +105,24 @@ const servicesOf = async (ecs: Ecs, clusters: readonly string[], { region, onPro
   };
   // A policy may allow some clusters and deny any number of others, so denials do not count as failures.
   const { failed, detail } = await readEach(clusters, { read: readCluster, countsDenials: false });
-  const what = `the services of the ECS cluster${failed.length > 1 ? 's' : ''} ${someOf(failed)}`;
+  const what = `the services of the ECS cluster${failed.length > 1 ? 's' : ''} ${abbreviateList(failed)}`;
   return { services, unread: detail === undefined ? [] : [{ what, region, detail }] };
 };
 
 /**
  * In Express Mode, only the deployments specify a task definition. With an external controller, only the task sets do.
  */
-const definitionOf = ({ taskDefinition, deployments = [], taskSets = [] }: Service): string | undefined =>
+const getTaskDefinitionArn = ({ taskDefinition, deployments = [], taskSets = [] }: Service): string | undefined =>
   taskDefinition ??
   ([...deployments, ...taskSets].find(({ status }) => status === 'PRIMARY') ?? taskSets[0])?.taskDefinition;
 
-const definitionsOf = async (ecs: Ecs, arns: readonly string[], search: Search) => {
+const readTaskDefinitions = async (ecs: Ecs, arns: readonly string[], search: Search) => {
   const definitions = new Map<string, Definition>();
   const read = async (arn: string): Promise<void> => {
     const command = new DescribeTaskDefinitionCommand({ taskDefinition: arn });
-    const { taskDefinition } = await ecs((client) => client.send(command)).catch(withoutContent);
+    const { taskDefinition } = await ecs((client) => client.send(command)).catch(redactParseError);
     definitions.set(arn, {
-      containers: (taskDefinition?.containerDefinitions ?? []).map((each) => usesIn(each, search)),
+      containers: (taskDefinition?.containerDefinitions ?? []).map((each) => findCacheReferences(each, search)),
       hasExecutionRole: Boolean(taskDefinition?.executionRoleArn),
     });
     search.onProgress(`read ${definitions.size} of ${arns.length} task definitions`);
@@ -131,9 +133,9 @@ const definitionsOf = async (ecs: Ecs, arns: readonly string[], search: Search) 
 };
 
 /** A JSON parser's error message quotes the response, which may contain a password. */
-const withoutContent = (error: unknown): never => {
-  const isOfParser = error instanceof SyntaxError || Object(error).$metadata?.httpStatusCode === 200;
-  throw isOfParser ? new Error('the response is incomplete or malformed') : error;
+const redactParseError = (error: unknown): never => {
+  const isParseError = error instanceof SyntaxError || Object(error).$metadata?.httpStatusCode === 200;
+  throw isParseError ? new Error('the response is incomplete or malformed') : error;
 };
 
 /**
@@ -147,17 +149,21 @@ const readEach = async (
   items: readonly string[],
   { read, countsDenials }: { readonly read: (item: string) => Promise<void>; readonly countsDenials: boolean },
 ): Promise<{ readonly failed: readonly string[]; readonly detail: string | undefined }> => {
-  let failuresInARow = 0;
-  const results = await atMost(callsAtOnce, items, async (item): Promise<CallResult<void> | undefined> => {
-    if (failuresInARow >= maxFailures) return undefined;
-    const result = await attempt(() => read(item));
-    if (result.outcome === 'answered') failuresInARow = 0;
-    else if (countsDenials || !isDenial(result.code)) failuresInARow++;
-    return result;
-  });
+  let consecutiveFailures = 0;
+  const results = await mapWithConcurrency(
+    maxConcurrentCalls,
+    items,
+    async (item): Promise<CallResult<void> | undefined> => {
+      if (consecutiveFailures >= maxFailures) return undefined;
+      const result = await attempt(() => read(item));
+      if (result.outcome === 'answered') consecutiveFailures = 0;
+      else if (countsDenials || !isDenial(result.code)) consecutiveFailures++;
+      return result;
+    },
+  );
   const [detail] = results.flatMap((result) => (result && result.outcome !== 'answered' ? result.detail : []));
-  return { failed: items.filter((_, at) => results[at]?.outcome !== 'answered'), detail };
+  return { failed: items.filter((_, index) => results[index]?.outcome !== 'answered'), detail };
 };
 
-const someOf = (names: readonly string[], most = 5): string =>
-  `${names.slice(0, most).join(', ')}${names.length > most ? ` and ${names.length - most} more` : ''}`;
+const abbreviateList = (names: readonly string[], limit = 5): string =>
+  `${names.slice(0, limit).join(', ')}${names.length > limit ? ` and ${names.length - limit} more` : ''}`;

@@ -7,95 +7,103 @@ import {
 } from '@aws-sdk/client-elasticache';
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { allItems } from '../../functions/aws/paginate.ts';
-import { type Aws, askInTime } from '../aws/reach-aws.ts';
+import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
 import type { Candidate } from './cache-names.ts';
-import type { Found } from './compose-config.ts';
+import type { DiscoveredDatastore } from './compose-config.ts';
 import type { Cluster } from './inventory.ts';
-import { despiteThrottling, type Unread } from './unread.ts';
+import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 
 /** A cache to back up, with its recovery Region if the user specified one. */
-export interface Planned extends Candidate {
+export interface CacheToBackUp extends Candidate {
   readonly away: string | undefined;
 }
 
 /** A planned cache, plus related settings from the account. Values that could not be read are absent. */
-export interface Surveyed extends Planned {
+export interface CacheDetails extends CacheToBackUp {
   /** The users in the cluster's user group. */
   readonly users?: readonly User[] | undefined;
   /** The equivalent parameter group, user group and KMS key in the recovery Region. */
   readonly abroad: Readonly<Partial<Record<'parameterGroup' | 'userGroup' | 'kmsKey', string | undefined>>>;
 }
 
-interface Survey {
-  readonly caches: readonly Surveyed[];
+interface RelatedSettings {
+  readonly caches: readonly CacheDetails[];
   /** The users of each Global Datastore member. */
-  readonly users: ReadonlyMap<Cluster, Surveyed['users']>;
-  readonly unread: readonly Unread[];
+  readonly users: ReadonlyMap<Cluster, CacheDetails['users']>;
+  readonly unread: readonly ReadFailure[];
 }
 
 /** Looks up only the resources that these clusters use, fetching each list once. Read-only, and never rejects. */
-export const survey = async (
+export const readRelatedSettings = async (
   aws: Aws,
-  { planned, found }: { readonly planned: readonly Planned[]; readonly found: readonly Found[] },
-): Promise<Survey> => {
-  const unread: Unread[] = [];
-  const once = <T>(what: string, call: (aws: Aws, region: string) => Promise<T>) => {
-    const answers = new Map<string, Promise<T | undefined>>();
+  { planned, found }: { readonly planned: readonly CacheToBackUp[]; readonly found: readonly DiscoveredDatastore[] },
+): Promise<RelatedSettings> => {
+  const unread: ReadFailure[] = [];
+  const cachePerRegion = <T>(what: string, call: (aws: Aws, region: string) => Promise<T>) => {
+    const responses = new Map<string, Promise<T | undefined>>();
     return (region: string): Promise<T | undefined> => {
-      const answer = answers.get(region) ?? read(what, region, () => call(aws, region));
-      answers.set(region, answer);
-      return answer;
+      const response = responses.get(region) ?? read(what, region, () => call(aws, region));
+      responses.set(region, response);
+      return response;
     };
   };
   const read = async <T>(what: string, region: string, call: () => Promise<T>): Promise<T | undefined> => {
-    const result = await askInTime(aws, region, call);
+    const result = await callWithTimeout(aws, region, call);
     if (result.outcome === 'answered') return result.value;
     if (!unread.some((each) => each.what === what && each.region === region))
       unread.push({ what, region, detail: result.detail });
     return undefined;
   };
-  const users = once('the users', usersIn);
-  const userGroups = once('the user groups', userGroupsIn);
-  const parameterGroups = once('the parameter groups', parameterGroupsIn);
+  const users = cachePerRegion('the users', listUsers);
+  const userGroups = cachePerRegion('the user groups', listUserGroups);
+  const parameterGroups = cachePerRegion('the parameter groups', listParameterGroups);
 
-  const usersOf = async ({ region, group: { UserGroupIds: [own] = [] } }: Cluster) =>
-    own ? (await users(region))?.filter(({ UserGroupIds = [] }) => UserGroupIds.includes(own)) : undefined;
-  const surveyed = async (cache: Planned): Promise<Surveyed> => {
+  const readClusterUsers = async ({ region, group: { UserGroupIds: [userGroupId] = [] } }: Cluster) =>
+    userGroupId
+      ? (await users(region))?.filter(({ UserGroupIds = [] }) => UserGroupIds.includes(userGroupId))
+      : undefined;
+  const readCacheDetails = async (cache: CacheToBackUp): Promise<CacheDetails> => {
     const { away, cluster } = cache;
     const { UserGroupIds: [userGroup] = [], KmsKeyId: key } = cluster.group;
-    const alsoAbroad = async (name: string | undefined, list: typeof userGroups) =>
+    const findInRecoveryRegion = async (name: string | undefined, list: typeof userGroups) =>
       away && name && (await list(away))?.includes(name) ? name : undefined;
     return {
       ...cache,
-      users: await usersOf(cluster),
+      users: await readClusterUsers(cluster),
       abroad: {
-        parameterGroup: await alsoAbroad(cluster.parameterGroup, parameterGroups),
-        userGroup: await alsoAbroad(userGroup, userGroups),
-        kmsKey: away && key && (await read('the KMS replica keys', away, () => replicaOf(aws, key, away))),
+        parameterGroup: await findInRecoveryRegion(cluster.parameterGroup, parameterGroups),
+        userGroup: await findInRecoveryRegion(userGroup, userGroups),
+        kmsKey: away && key && (await read('the KMS replica keys', away, () => findReplicaKey(aws, key, away))),
       },
     };
   };
-  const members = found.flatMap(({ clusters }) => clusters).map(async (each) => [each, await usersOf(each)] as const);
-  return { caches: await Promise.all(planned.map(surveyed)), users: new Map(await Promise.all(members)), unread };
+  const members = found
+    .flatMap(({ clusters }) => clusters)
+    .map(async (each) => [each, await readClusterUsers(each)] as const);
+  return {
+    caches: await Promise.all(planned.map(readCacheDetails)),
+    users: new Map(await Promise.all(members)),
+    unread,
+  };
 };
 
-const usersIn = (aws: Aws, region: string): Promise<readonly User[]> => {
+const listUsers = (aws: Aws, region: string): Promise<readonly User[]> => {
   const client = aws.connect(ElastiCacheClient, region);
-  return allItems('Users', (Marker) => despiteThrottling(() => client.send(new DescribeUsersCommand({ Marker }))));
+  return allItems('Users', (Marker) => retryIfThrottled(() => client.send(new DescribeUsersCommand({ Marker }))));
 };
 
-const userGroupsIn = async (aws: Aws, region: string): Promise<readonly string[]> => {
+const listUserGroups = async (aws: Aws, region: string): Promise<readonly string[]> => {
   const client = aws.connect(ElastiCacheClient, region);
   const groups = await allItems('UserGroups', (Marker) =>
-    despiteThrottling(() => client.send(new DescribeUserGroupsCommand({ Marker }))),
+    retryIfThrottled(() => client.send(new DescribeUserGroupsCommand({ Marker }))),
   );
   return groups.flatMap(({ UserGroupId }) => UserGroupId ?? []);
 };
 
-const parameterGroupsIn = async (aws: Aws, region: string): Promise<readonly string[]> => {
+const listParameterGroups = async (aws: Aws, region: string): Promise<readonly string[]> => {
   const client = aws.connect(ElastiCacheClient, region);
   const groups = await allItems('CacheParameterGroups', (Marker) =>
-    despiteThrottling(() => client.send(new DescribeCacheParameterGroupsCommand({ Marker }))),
+    retryIfThrottled(() => client.send(new DescribeCacheParameterGroupsCommand({ Marker }))),
   );
   return groups.flatMap(({ CacheParameterGroupName }) => CacheParameterGroupName ?? []);
 };
@@ -104,12 +112,12 @@ const parameterGroupsIn = async (aws: Aws, region: string): Promise<readonly str
  * Returns the ARN of a multi-Region key's replica, if it exists and is enabled. The two ARNs differ only in the Region.
  * https://docs.aws.amazon.com/kms/latest/developerguide/multi-region-keys-overview.html
  */
-const replicaOf = async (aws: Aws, key: string, region: string): Promise<string | undefined> => {
+const findReplicaKey = async (aws: Aws, key: string, region: string): Promise<string | undefined> => {
   if (!key.includes(':key/mrk-')) return undefined;
   const KeyId = key.split(':').with(3, region).join(':');
   try {
     const client = aws.connect(KMSClient, region);
-    const { KeyMetadata } = await despiteThrottling(() => client.send(new DescribeKeyCommand({ KeyId })));
+    const { KeyMetadata } = await retryIfThrottled(() => client.send(new DescribeKeyCommand({ KeyId })));
     return KeyMetadata?.Enabled ? KeyId : undefined;
   } catch (error) {
     if (Object(error).name === 'NotFoundException') return undefined;

@@ -1,11 +1,11 @@
 import { ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import { readSubnet } from '../../functions/aws/ec2.ts';
-import { endpointOf } from '../aws/endpoints.ts';
-import { type Aws, askInTime } from '../aws/reach-aws.ts';
-import type { RegionEstate } from './inventory.ts';
-import { networkAbroad } from './network-abroad.ts';
-import type { Planned } from './read-settings.ts';
-import { despiteThrottling, type Unread } from './unread.ts';
+import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
+import { resolveServiceEndpoint } from '../aws/endpoints.ts';
+import type { RegionInventory } from './inventory.ts';
+import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
+import type { CacheToBackUp } from './read-settings.ts';
+import { chooseRecoveryNetwork } from './recovery-network.ts';
 
 /** Maps subnet IDs to VPC IDs. */
 export type Vpcs = ReadonlyMap<string, string>;
@@ -16,24 +16,27 @@ export type Vpcs = ReadonlyMap<string, string>;
  */
 export const readVpcs = async (
   aws: Aws,
-  { planned, estates }: { readonly planned: readonly Planned[]; readonly estates: readonly RegionEstate[] },
-): Promise<{ readonly vpcs: Vpcs; readonly unread: readonly Unread[] }> => {
+  {
+    planned,
+    inventories,
+  }: { readonly planned: readonly CacheToBackUp[]; readonly inventories: readonly RegionInventory[] },
+): Promise<{ readonly vpcs: Vpcs; readonly unread: readonly ReadFailure[] }> => {
   const networks = planned.flatMap((cache) => [
     cache.cluster,
-    { ...networkAbroad(cache, estates), region: cache.away },
+    { ...chooseRecoveryNetwork(cache, inventories), region: cache.away },
   ]);
-  const open = new Map(
+  const unresolved = new Map(
     networks.flatMap(({ region, vpc, subnets: [subnet] }) =>
       region && subnet && !vpc ? [[subnet, region] as const] : [],
     ),
   );
   const vpcs = new Map<string, string>();
-  const unread = new Map<string, Unread>();
+  const unread = new Map<string, ReadFailure>();
   await Promise.all(
-    [...open].map(async ([subnet, region]) => {
+    [...unresolved].map(async ([subnet, region]) => {
       const client = aws.connect(ElastiCacheClient, region);
-      const result = await askInTime(aws, region, () =>
-        despiteThrottling(async () => readSubnet(client, subnet, await endpointOf('EC2'))),
+      const result = await callWithTimeout(aws, region, () =>
+        retryIfThrottled(async () => readSubnet(client, subnet, await resolveServiceEndpoint('EC2'))),
       );
       if (result.outcome === 'answered') vpcs.set(subnet, result.value?.vpc ?? '');
       else unread.set(region, { what: 'the VPCs of serverless caches', region, detail: result.detail });

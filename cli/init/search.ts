@@ -1,54 +1,55 @@
-import type { Aws } from '../aws/reach-aws.ts';
-import type { Place } from '../failure.ts';
-import { named } from './cache-names.ts';
-import { foundIn, regionsOf, uniqueName } from './compose-config.ts';
-import type { RegionEstate } from './inventory.ts';
-import { fitForBackups, globalOf, leftOutOf } from './left-out.ts';
-import { readEstate, unreadMembersIn } from './read-estate.ts';
-import { readProtected } from './read-protected.ts';
-import type { Choices } from './select.ts';
-import { describeUnread } from './unread.ts';
+import type { Aws } from '../aws/connect-to-aws.ts';
+import type { CallTarget } from '../failure.ts';
+import { assignCacheNames } from './cache-names.ts';
+import { listDiscoveredDatastores, listMemberRegions, uniqueName } from './compose-config.ts';
+import type { RegionInventory } from './inventory.ts';
+import { describeReadFailures } from './read-failures.ts';
+import { describeUnreadMembers, readRegionInventory } from './read-inventory.ts';
+import { listProtectedCaches } from './read-protected.ts';
+import type { AccountCaches } from './select.ts';
+import { getGlobalDatastoreId, listBackupCandidates, listUnsupportedCaches } from './unsupported-caches.ts';
 
-interface Searched {
-  readonly estates: readonly RegionEstate[];
-  readonly choices: Choices;
+interface SearchResult {
+  readonly inventories: readonly RegionInventory[];
+  readonly choices: AccountCaches;
   /** One warning for each resource that could not be read. */
   readonly warnings: readonly string[];
 }
 
-interface Where {
+interface SearchScope {
   readonly regions: readonly string[];
-  readonly place: Place;
+  readonly place: CallTarget;
 }
 
 /** Finds the account's caches and how they are currently protected. Read-only, and never rejects. */
-export const search = async (aws: Aws, { regions, place }: Where): Promise<Searched> => {
-  const read = await Promise.all(regions.map((each) => readEstate(aws, each)));
-  const estates = read.flatMap(({ estate }) => estate ?? []);
-  const all = foundIn(estates);
-  const homes = fitForBackups(estates, []).map(({ region }) => region);
-  const withCaches = [...new Set([...regionsOf(all), ...homes])];
-  const { deployed, unread } = await readProtected(aws, withCaches);
-  const datastores = all.map((one) => uniqueName(one, all));
-  const answering = estates.map(({ region }) => region);
+export const searchAccount = async (aws: Aws, { regions, place }: SearchScope): Promise<SearchResult> => {
+  const read = await Promise.all(regions.map((each) => readRegionInventory(aws, each)));
+  const inventories = read.flatMap(({ inventory }) => inventory ?? []);
+  const all = listDiscoveredDatastores(inventories);
+  const homes = listBackupCandidates(inventories, []).map(({ region }) => region);
+  const withCaches = [...new Set([...listMemberRegions(all), ...homes])];
+  const { deployed, unread } = await listProtectedCaches(aws, withCaches);
+  const datastores = all.map((datastore) => uniqueName(datastore, all));
+  const respondingRegions = inventories.map(({ region }) => region);
   return {
-    estates,
+    inventories,
     choices: {
       all,
-      candidates: named(fitForBackups(estates, deployed), datastores),
-      leftOut: leftOutOf(estates, deployed),
-      hasDatastore: all.length > 0 || estates.some(({ clusters }) => clusters.some(({ group }) => globalOf(group))),
+      candidates: assignCacheNames(listBackupCandidates(inventories, deployed), datastores),
+      leftOut: listUnsupportedCaches(inventories, deployed),
+      hasDatastore:
+        all.length > 0 || inventories.some(({ clusters }) => clusters.some(({ group }) => getGlobalDatastoreId(group))),
       deployed,
       withCaches,
     },
     warnings: [
-      ...describeUnread(
+      ...describeReadFailures(
         read.flatMap((each) => each.unread),
         place,
-        answering,
+        respondingRegions,
       ),
-      ...unreadMembersIn(estates),
-      ...describeUnread(unread, place),
+      ...describeUnreadMembers(inventories),
+      ...describeReadFailures(unread, place),
     ],
   };
 };

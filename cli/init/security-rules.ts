@@ -1,7 +1,7 @@
 import { BlockList } from 'node:net';
 import type { SecurityGroupRules, SecurityRule } from '../../functions/aws/ec2.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { type NamedCache, portOf } from './cache-hosts.ts';
+import { getClusterPort, type NamedCache } from './cache-hosts.ts';
 
 /** A connection from the functions to a cache in one Region. The functions run in the cache's subnets. */
 export interface Connection {
@@ -27,39 +27,41 @@ const readerPort = 6380;
  * Lists one connection per cache, Region and port. A cluster that a restore would create uses the groups under
  * `restore`. Pure.
  */
-export const connectionsOf = (config: ConfigInput, caches: readonly NamedCache[]): readonly Connection[] =>
+export const listCacheConnections = (config: ConfigInput, caches: readonly NamedCache[]): readonly Connection[] =>
   caches.flatMap(({ name, clusters }) =>
     Object.entries({ ...config.datastores, ...config.backups }[name]?.network ?? {}).flatMap(([region, network]) => {
       const { subnets = [], securityGroups: from = [] } = network;
       const cluster = clusters.find((each) => each.region === region);
       const to = cluster?.securityGroups ?? config.backups?.[name]?.restore[region]?.securityGroups ?? [];
-      const [port = 6379] = (cluster ? [cluster] : clusters).map(portOf);
+      const [port = 6379] = (cluster ? [cluster] : clusters).map(getClusterPort);
       const ports = config.backups?.[name]?.kind === 'serverless' ? [port, readerPort] : [port];
       return ports.map((each) => ({ region, port: each, subnets, from, to }));
     }),
   );
 
 /** Returns a line for each missing security group rule, and whether every connection could be evaluated. Pure. */
-export const missingRules = (
+export const findMissingRules = (
   connections: readonly Connection[],
   firewall: Firewall,
 ): { readonly lines: readonly string[]; readonly isComplete: boolean } => {
-  const judged = connections.flatMap((connection) =>
+  const evaluated = connections.flatMap((connection) =>
     (['ingress', 'egress'] as const).map((direction) => {
-      const sides = sidesOf(connection, direction);
+      const sides = getSides(connection, direction);
       return { sides, isAllowed: isAllowed(sides, firewall) };
     }),
   );
   return {
-    lines: [...new Set(judged.filter((each) => each.isAllowed === false).map(({ sides }) => onMissing(sides)))],
-    isComplete: judged.every((each) => each.isAllowed !== undefined),
+    lines: [
+      ...new Set(evaluated.filter((each) => each.isAllowed === false).map(({ sides }) => describeMissingRule(sides))),
+    ],
+    isComplete: evaluated.every((each) => each.isAllowed !== undefined),
   };
 };
 
-type Sides = ReturnType<typeof sidesOf>;
+type Sides = ReturnType<typeof getSides>;
 
 /** `own` lists the groups that need the rule, and `peers` lists the groups that the rule can reference. */
-const sidesOf = ({ from, to, ...connection }: Connection, direction: 'ingress' | 'egress') => ({
+const getSides = ({ from, to, ...connection }: Connection, direction: 'ingress' | 'egress') => ({
   ...connection,
   direction,
   ...(direction === 'ingress' ? { own: to, peers: from } : { own: from, peers: to }),
@@ -68,7 +70,7 @@ const sidesOf = ({ from, to, ...connection }: Connection, direction: 'ingress' |
 /** Undefined if the result depends on something that was not read, such as a prefix list. */
 const isAllowed = (sides: Sides, { groups, ranges }: Firewall): boolean | undefined => {
   const { own, peers, direction, port, subnets } = sides;
-  const rules = own.flatMap((id) => groups.get(id)?.[direction] ?? []).filter((rule) => opens(rule, port));
+  const rules = own.flatMap((id) => groups.get(id)?.[direction] ?? []).filter((rule) => allowsPort(rule, port));
   const blocks = rules.flatMap((rule) => rule.ranges);
   const isCovered = (subnet: string): boolean => blocks.some((block) => contains(block, ranges.get(subnet)));
   if (rules.some((rule) => rule.groups.some((id) => peers.includes(id))) || subnets.every(isCovered)) return true;
@@ -81,7 +83,7 @@ const isAllowed = (sides: Sides, { groups, ranges }: Firewall): boolean | undefi
   return isUnknown ? undefined : false;
 };
 
-const opens = ({ protocol, fromPort, toPort }: SecurityRule, port: number): boolean =>
+const allowsPort = ({ protocol, fromPort, toPort }: SecurityRule, port: number): boolean =>
   protocol === '-1' || (['tcp', '6'].includes(protocol) && fromPort <= port && port <= toPort);
 
 /** Whether one IPv4 CIDR block contains another. Only `0.0.0.0/0` is guaranteed to contain an unknown block. */
@@ -92,5 +94,5 @@ const contains = (outer: string, inner = '0.0.0.0/0'): boolean => {
   return Number(bits) <= Number(innerBits) && list.check(address);
 };
 
-const onMissing = ({ region, port, direction, own: [group], peers: [peer] }: Sides): string =>
+const describeMissingRule = ({ region, port, direction, own: [group], peers: [peer] }: Sides): string =>
   `${group} in ${region} needs an ${direction === 'ingress' ? 'inbound' : 'outbound'} rule: aws ec2 authorize-security-group-${direction} --region ${region} --group-id ${group} --protocol tcp --port ${port} --source-group ${peer}`;

@@ -1,10 +1,10 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { loginMembers, names, type PlainMember } from '../../functions/contract/names.ts';
-import type { ContainerUses, FixedHost } from './cache-uses.ts';
+import { iamAuthMembers, names, type PlainMember } from '../../functions/contract/names.ts';
+import type { ContainerUses, HardCodedHost } from './cache-uses.ts';
 import { type CacheClient, readsHost, usesHost } from './choose-services.ts';
 
 /** The changes that a container definition needs so that it picks up the new endpoint on restart. */
-export interface Change {
+export interface ContainerChange {
   /** The variables to remove from `environment`. */
   readonly moved: readonly string[];
   /** The entries that `secrets` must contain. */
@@ -14,68 +14,68 @@ export interface Change {
 }
 
 /** Lists the required changes for each container that needs any. Pure. */
-export const changesOf = (
+export const listContainerChanges = (
   client: CacheClient,
   config: ConfigInput,
-): readonly { readonly container: string; readonly change: Change }[] => {
+): readonly { readonly container: string; readonly change: ContainerChange }[] => {
   const { cache, region } = client;
   // If a service already reads a failover parameter, its use of the local member's reader endpoint is intentional and
   // keeps working after a failover.
-  const isLocalReader = ({ host }: FixedHost): boolean =>
+  const isLocalReader = ({ host }: HardCodedHost): boolean =>
     Object.hasOwn(config.datastores, cache) && host.member === 'reader' && host.cluster.region === region;
-  const stays = (fixed: FixedHost): boolean => readsHost(client) && isLocalReader(fixed);
-  const login = hasIamLogin(config, cache) ? missingLogin(client) : [];
+  const isUnaffected = (fixed: HardCodedHost): boolean => readsHost(client) && isLocalReader(fixed);
+  const login = usesIamAuth(config, cache) ? missingAuthMembers(client) : [];
   return client.containers
-    .map((each) => ({ ...each, fixed: each.fixed.filter((one) => !stays(one)) }))
+    .map((each) => ({ ...each, fixed: each.fixed.filter((fixedHost) => !isUnaffected(fixedHost)) }))
     .filter(usesHost)
-    .map((each) => ({ container: each.container, change: changeOf(each, { cache, login }) }))
+    .map((each) => ({ container: each.container, change: buildChange(each, { cache, login }) }))
     .filter(({ change }) => change.secrets.length + change.notes.length > 0);
 };
 
-export const hasIamLogin = ({ datastores, backups }: ConfigInput, cache: string): boolean =>
+export const usesIamAuth = ({ datastores, backups }: ConfigInput, cache: string): boolean =>
   'iam' in Object({ ...datastores, ...backups }[cache]?.access.auth);
 
-const missingLogin = ({ containers }: CacheClient): readonly PlainMember[] => {
+const missingAuthMembers = ({ containers }: CacheClient): readonly PlainMember[] => {
   const members = containers.flatMap(({ reads }) => reads.map(({ member }) => member));
   // The JSON parameter contains all values.
-  return members.includes('endpoint') ? [] : loginMembers.filter((member) => !members.includes(member));
+  return members.includes('endpoint') ? [] : iamAuthMembers.filter((member) => !members.includes(member));
 };
 
-const changeOf = (
+const buildChange = (
   { fixed, reads }: ContainerUses,
   { cache, login }: { readonly cache: string; readonly login: readonly PlainMember[] },
-): Change => {
+): ContainerChange => {
   const entry = (name: string, member: PlainMember) => ({ name, valueFrom: names.plainParameter(cache, member) });
   const moved = fixed.flatMap(({ place, replacement }) =>
     typeof place === 'object' && replacement ? [entry(place.variable, replacement)] : [],
   );
   const pinned = reads.filter(({ isPinned }) => isPinned);
   // The cache name is used as a prefix so that the variables of two caches do not collide.
-  const forLogin = login.map((member) => entry(`${cache}_${member}`.toUpperCase().replaceAll('-', '_'), member));
+  const authEntries = login.map((member) => entry(`${cache}_${member}`.toUpperCase().replaceAll('-', '_'), member));
   return {
     moved: moved.map(({ name }) => name).sort(),
     secrets: [
       ...[...moved, ...pinned.map(({ variable, parameter }) => ({ name: variable, valueFrom: parameter }))].toSorted(
         (a, b) => a.name.localeCompare(b.name, 'en'),
       ),
-      ...forLogin,
+      ...authEntries,
     ],
     notes: [
-      ...new Set(fixed.filter(({ replacement }) => !replacement).map((each) => onComposed(each, cache))),
+      ...new Set(fixed.filter(({ replacement }) => !replacement).map((each) => describeManualChange(each, cache))),
       ...pinned.map(
         ({ variable }) =>
           `${variable} references a specific parameter version, or a parameter in another Region or account. Replace its entry.`,
       ),
-      ...(forLogin.length > 0
+      ...(authEntries.length > 0
         ? [
-            `Sign each IAM token with ${forLogin.map(({ name }) => name).join(' and ')}: see docs/clients.md#authentication`,
+            `Sign each IAM token with ${authEntries.map(({ name }) => name).join(' and ')}: see docs/clients.md#authentication`,
           ]
         : []),
     ],
   };
 };
 
-const onComposed = ({ place, host: { member } }: FixedHost, cache: string): string => {
+const describeManualChange = ({ place, host: { member } }: HardCodedHost, cache: string): string => {
   const parts = `${names.plainParameter(cache, member)} and ${names.plainParameter(cache, 'port')}`;
   if (typeof place === 'string')
     return `The ${place} contains a cache host name. Add ${parts} to "secrets", and expand those variables in it through a shell.`;

@@ -3,40 +3,40 @@ import { dirname, resolve } from 'node:path';
 import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { toFillIn } from '../../functions/contract/placeholders.ts';
+import { initPlaceholder } from '../../functions/contract/placeholders.ts';
 import { DeploymentName } from '../../functions/contract/region.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { readAccount } from '../aws/account.ts';
-import { type Access, type Aws, reachAws, within } from '../aws/reach-aws.ts';
-import { configFileOf } from '../config.ts';
-import { concernsAllCalls, explain, type Place } from '../failure.ts';
+import { type Access, type Aws, connectToAws, createCallTimeout } from '../aws/connect-to-aws.ts';
+import { configFileName } from '../config.ts';
+import { type CallTarget, explainFailure, isCredentialFailure } from '../failure.ts';
 import { terminal } from '../terminal.ts';
-import { linesOf, rendered } from '../text.ts';
+import { renderLine, splitLines } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { cacheHosts, type NamedCache } from './cache-hosts.ts';
-import { choicesIn, openChoicesIn, worthAdding } from './choices.ts';
+import { explainChoices, listOpenChoices, listSuggestedSettings } from './choices.ts';
 import { chooseServices, withServices } from './choose-services.ts';
-import { composeBackups, regionToFillIn } from './compose-backups.ts';
-import { composeConfig, type Found, regionsOf, uniqueName } from './compose-config.ts';
-import { problemsOf } from './config-problems.ts';
+import { composeBackups, regionPlaceholder } from './compose-backups.ts';
+import { composeConfig, type DiscoveredDatastore, listMemberRegions, uniqueName } from './compose-config.ts';
+import { listConfigProblems } from './config-problems.ts';
 import { configText, takeoverProposals } from './config-text.ts';
 import { type FoundRecord, findRecords } from './find-record.ts';
-import type { RegionEstate } from './inventory.ts';
-import { overviewOf } from './overview.ts';
+import type { RegionInventory } from './inventory.ts';
+import { printList, printRemainingSteps, warn, warnAboutUnprovenCaches } from './messages.ts';
+import { formatProtectionTable } from './overview.ts';
+import { describeReadFailures } from './read-failures.ts';
 import { readFirewall } from './read-firewall.ts';
-import { onReplacing, onTakenNames, readProtected } from './read-protected.ts';
-import { type Planned, survey } from './read-settings.ts';
+import { describeReplacement, findNameConflicts, listProtectedCaches } from './read-protected.ts';
+import { type CacheToBackUp, readRelatedSettings } from './read-settings.ts';
 import { readVpcs } from './read-vpcs.ts';
-import { sayList, sayWhatIsLeft, sayWhatIsUnproven, warn } from './say.ts';
-import { search } from './search.ts';
+import { assignRecoveryRegions, parseRegionList } from './recovery-region.ts';
+import { searchAccount } from './search.ts';
 import { searchServices } from './search-services.ts';
-import { regionsIn, withSecondRegions } from './second-region.ts';
-import { connectionsOf, missingRules } from './security-rules.ts';
-import { type Choices, select } from './select.ts';
+import { findMissingRules, listCacheConnections } from './security-rules.ts';
+import { type AccountCaches, selectCaches } from './select.ts';
 import { servicesText } from './services-text.ts';
-import { describeUnread } from './unread.ts';
 
-interface Wanted extends Access {
+interface InitOptions extends Access {
   readonly to: string;
   readonly deployment?: string | undefined;
   readonly region: string;
@@ -47,103 +47,118 @@ interface Wanted extends Access {
 }
 
 /** Longer than for other commands, because a large account returns many pages and `init` is not urgent. */
-const minSeconds = 15;
+const minTimeoutSeconds = 15;
 
 /**
  * Writes a configuration for the account's caches, even if some resources could not be read. Returns the exit status,
  * which is 1 if the user must complete the file.
  */
 export const writeConfig = async (
-  wanted: Omit<Wanted, 'to'> & { readonly to?: string },
+  options: Omit<InitOptions, 'to'> & { readonly to?: string },
   typed: readonly string[],
 ): Promise<number> => {
-  const { deployment, to = configFileOf(deployment), region, backupRegion, all, dryRun, output, ...access } = wanted;
-  refuseInvalid(deployment);
+  const { deployment, to = configFileName(deployment), region, backupRegion, all, dryRun, output, ...access } = options;
+  validateDeploymentName(deployment);
   if (all && typed.length > 0) throw new UsageError('specify either names or --all');
-  if (!dryRun) refuseUnwritable(to);
+  if (!dryRun) assertWritable(to);
   const regions = awsRegions[partitionOf(region) ?? ''];
   if (!regions) throw new UsageError(`--region: '${region}' is not an AWS Region that this version recognises`);
-  const backupRegions = backupRegion === undefined ? [] : regionsIn(backupRegion, region);
-  const aws = { ...(await reachAws(access, [region])), inTime: within(Math.max(minSeconds, access.timeout ?? 0)) };
+  const backupRegions = backupRegion === undefined ? [] : parseRegionList(backupRegion, region);
+  const aws = {
+    ...(await connectToAws(access, [region])),
+    withTimeout: createCallTimeout(Math.max(minTimeoutSeconds, access.timeout ?? 0)),
+  };
   const place = { region, account: 'unknown', profile: access.profile, isBeforeDeployment: true };
-  const signedIn = await readAccount(aws, [region]);
-  if (signedIn.outcome !== 'answered' && concernsAllCalls(signedIn.detail))
-    throw new UsageError(explain(signedIn.detail, place));
-  const whose = signedIn.outcome === 'answered' ? `account ${signedIn.value}` : 'the account';
+  const callerAccount = await readAccount(aws, [region]);
+  if (callerAccount.outcome !== 'answered' && isCredentialFailure(callerAccount.detail))
+    throw new UsageError(explainFailure(callerAccount.detail, place));
+  const accountLabel = callerAccount.outcome === 'answered' ? `account ${callerAccount.value}` : 'the account';
 
-  terminal.say(`Searching ${regions.length} Regions for caches in ${whose}.`);
-  const { estates, choices, warnings } = await search(aws, { regions, place });
+  terminal.say(`Searching ${regions.length} Regions for caches in ${accountLabel}.`);
+  const { inventories, choices, warnings } = await searchAccount(aws, { regions, place });
   warn(warnings);
-  const { found, caches } = select(choices, { typed, wantsAll: all === true, deployment });
+  const { found, caches } = selectCaches(choices, { typed, wantsAll: all === true, deployment });
   if (found.length + caches.length === 0) {
-    terminal.say(...overviewOf(choices, { found, planned: [] }), '');
-    throw new UsageError(nothingIn(whose, { choices, estates, regions }));
+    terminal.say(...formatProtectionTable(choices, { found, planned: [] }), '');
+    throw new UsageError(nothingFoundMessage(accountLabel, { choices, inventories, regions }));
   }
   const mayAsk = process.stdin.isTTY && process.stderr.isTTY && output === 'text';
-  const planned = await withSecondRegions(caches, { named: backupRegions, mayAsk });
-  if (signedIn.outcome !== 'answered')
-    warn(describeUnread([{ what: 'the account ID from STS', region, detail: signedIn.detail }], place));
-  const account = valueIfAnswered(signedIn) ?? ownerOf(estates);
-  return complete(aws, { estates, choices, found, planned, account, place }, { ...wanted, to });
+  const planned = await assignRecoveryRegions(caches, { named: backupRegions, mayAsk });
+  if (callerAccount.outcome !== 'answered')
+    warn(describeReadFailures([{ what: 'the account ID from STS', region, detail: callerAccount.detail }], place));
+  const account = valueIfAnswered(callerAccount) ?? accountFromArns(inventories);
+  return generateConfig(aws, { inventories, choices, found, planned, account, place }, { ...options, to });
 };
 
 /** The selected caches and the account that they are in. */
-interface Taken {
-  readonly estates: readonly RegionEstate[];
-  readonly choices: Choices;
-  readonly found: readonly Found[];
-  readonly planned: readonly Planned[];
+interface InitContext {
+  readonly inventories: readonly RegionInventory[];
+  readonly choices: AccountCaches;
+  readonly found: readonly DiscoveredDatastore[];
+  readonly planned: readonly CacheToBackUp[];
   readonly account: string;
-  readonly place: Place;
+  readonly place: CallTarget;
 }
 
 /** Builds and outputs the configuration, and prints the remaining steps. Returns the exit status. */
-const complete = async (aws: Aws, taken: Taken, wanted: Wanted): Promise<number> => {
-  const { estates, choices, found } = taken;
-  const { draft, near, deployed, ...read } = await compose(aws, taken, wanted);
-  const { clients, rules } = await readConnections(aws, taken, { draft, records: read.records });
+const generateConfig = async (aws: Aws, context: InitContext, options: InitOptions): Promise<number> => {
+  const { inventories, choices, found } = context;
+  const { draft, near, deployed, ...read } = await compose(aws, context, options);
+  const { clients, rules } = await readConnections(aws, context, { draft, records: read.records });
   const config = withServices(draft, clients);
-  deliver(config, wanted, found);
-  sayList('Settings that gdf chose:', choicesIn(config, { ...read, found, estates, areRulesKnown: rules.isComplete }));
-  sayList('Consider adding:', worthAdding(config));
+  outputConfig(config, options, found);
+  printList(
+    'Settings that gdf chose:',
+    explainChoices(config, { ...read, found, inventories, areRulesKnown: rules.isComplete }),
+  );
+  printList('Consider adding:', listSuggestedSettings(config));
   terminal.say(...servicesText(clients, config));
-  sayList(
+  printList(
     'Security group rules that the functions need. Add each rule to the definition of its group, or run the command shown:',
     rules.lines,
   );
-  const problems = [...problemsOf(config), ...onTakenNames(near, config), ...openChoicesIn(config, { ...read, found })];
-  sayWhatIsLeft(problems, onReplacing(deployed, namesOf(config)), { ...wanted, config });
-  terminal.say(...overviewOf(choices, taken));
-  sayWhatIsUnproven(config, wanted.to);
+  const problems = [
+    ...listConfigProblems(config),
+    ...findNameConflicts(near, config),
+    ...listOpenChoices(config, { ...read, found }),
+  ];
+  printRemainingSteps(problems, describeReplacement(deployed, listNames(config)), { ...options, config });
+  terminal.say(...formatProtectionTable(choices, context));
+  warnAboutUnprovenCaches(config, options.to);
   return problems.length > 0 ? 1 : 0;
 };
 
 /** Reads the remaining inputs and builds the configuration without `ecsServices`. */
-const compose = async (aws: Aws, taken: Taken, wanted: Wanted) => {
-  const { estates, choices, found, planned, account, place } = taken;
-  const aways = [...new Set(planned.flatMap(({ away }) => away ?? []))];
-  const [{ records, unread }, { caches, users, ...surveyed }, { vpcs, ...networks }, abroad] = await Promise.all([
-    findRecords(aws, wanted.region),
-    survey(aws, taken),
-    readVpcs(aws, taken),
-    readProtected(
-      aws,
-      aways.filter((region) => !choices.withCaches.includes(region)),
-    ),
-  ]);
-  warn(describeUnread([...unread, ...surveyed.unread, ...networks.unread, ...abroad.unread], place));
-  const regions = [...regionsOf(choices.all), ...planned.map(({ cluster }) => cluster.region), ...aways];
-  const near = [...choices.deployed, ...abroad.deployed].filter(({ region }) => regions.includes(region));
-  const deployed = near.filter(({ deployment }) => deployment === wanted.deployment);
+const compose = async (aws: Aws, context: InitContext, options: InitOptions) => {
+  const { inventories, choices, found, planned, account, place } = context;
+  const recoveryRegions = [...new Set(planned.flatMap(({ away }) => away ?? []))];
+  const [{ records, unread }, { caches, users, ...surveyed }, { vpcs, ...networks }, inRecoveryRegions] =
+    await Promise.all([
+      findRecords(aws, options.region),
+      readRelatedSettings(aws, context),
+      readVpcs(aws, context),
+      listProtectedCaches(
+        aws,
+        recoveryRegions.filter((region) => !choices.withCaches.includes(region)),
+      ),
+    ]);
+  warn(describeReadFailures([...unread, ...surveyed.unread, ...networks.unread, ...inRecoveryRegions.unread], place));
+  const regions = [
+    ...listMemberRegions(choices.all),
+    ...planned.map(({ cluster }) => cluster.region),
+    ...recoveryRegions,
+  ];
+  const near = [...choices.deployed, ...inRecoveryRegions.deployed].filter(({ region }) => regions.includes(region));
+  const deployed = near.filter(({ deployment }) => deployment === options.deployment);
   const draft = composeConfig(found, {
-    name: wanted.deployment,
+    name: options.deployment,
     all: choices.all,
     account,
     records,
     users,
-    answering: estates.map(({ region }) => region),
+    answering: inventories.map(({ region }) => region),
     isDeployed: deployed.length > 0,
-    backups: composeBackups(caches, { estates, records, vpcs }),
+    backups: composeBackups(caches, { inventories, records, vpcs }),
   });
   return { draft, near, deployed, records, caches, isAllDnsRead: unread.length === 0 };
 };
@@ -154,42 +169,47 @@ const compose = async (aws: Aws, taken: Taken, wanted: Wanted) => {
  */
 const readConnections = async (
   aws: Aws,
-  { choices, found, planned, account, place }: Taken,
+  { choices, found, planned, account, place }: InitContext,
   { draft, records }: { readonly draft: ConfigInput; readonly records: readonly FoundRecord[] },
 ) => {
   const caches: readonly NamedCache[] = [
-    ...found.map((one) => ({ name: uniqueName(one, choices.all), clusters: one.clusters })),
+    ...found.map((datastore) => ({ name: uniqueName(datastore, choices.all), clusters: datastore.clusters })),
     ...planned.map(({ name, cluster }) => ({ name, clusters: [cluster] })),
   ];
-  const connections = connectionsOf(draft, caches);
-  const regions = draft.regions.filter((region) => region !== regionToFillIn);
+  const connections = listCacheConnections(draft, caches);
+  const regions = draft.regions.filter((region) => region !== regionPlaceholder);
   const [{ services, unread }, firewall] = await Promise.all([
     searchServices(aws, { regions, account, hosts: cacheHosts(caches, records) }),
     readFirewall(aws, connections),
   ]);
-  warn(describeUnread([...unread, ...firewall.unread], place));
-  return { clients: chooseServices(services, draft), rules: missingRules(connections, firewall) };
+  warn(describeReadFailures([...unread, ...firewall.unread], place));
+  return { clients: chooseServices(services, draft), rules: findMissingRules(connections, firewall) };
 };
 
-const nothingIn = (
-  whose: string,
-  { choices, estates, regions }: Pick<Taken, 'choices' | 'estates'> & { readonly regions: readonly string[] },
+const nothingFoundMessage = (
+  accountLabel: string,
+  {
+    choices,
+    inventories,
+    regions,
+  }: Pick<InitContext, 'choices' | 'inventories'> & { readonly regions: readonly string[] },
 ): string => {
-  const searched = estates.filter(
+  const searched = inventories.filter(
     ({ globals, unlisted = [] }) => globals !== undefined && unlisted.length === 0,
   ).length;
-  const nor = choices.candidates.length > 0 ? '' : ' and no cache that can be backed up';
-  return `no Global Datastore with a standby${nor} was found in ${whose}; ${searched} of ${regions.length} Regions could be searched`;
+  const alsoMissing = choices.candidates.length > 0 ? '' : ' and no cache that can be backed up';
+  return `no Global Datastore with a standby${alsoMissing} was found in ${accountLabel}; ${searched} of ${regions.length} Regions could be searched`;
 };
 
-const namesOf = ({ datastores, backups }: ConfigInput): readonly string[] => Object.keys({ ...datastores, ...backups });
+const listNames = ({ datastores, backups }: ConfigInput): readonly string[] =>
+  Object.keys({ ...datastores, ...backups });
 
-const refuseInvalid = (deployment: string | undefined): void => {
+const validateDeploymentName = (deployment: string | undefined): void => {
   const [issue] = DeploymentName.optional().safeParse(deployment).error?.issues ?? [];
   if (issue) throw new UsageError(`--deployment: ${issue.message}`);
 };
 
-const refuseUnwritable = (to: string): void => {
+const assertWritable = (to: string): void => {
   if (!existsSync(dirname(resolve(to)))) throw new UsageError(`--to: there is no folder ${dirname(resolve(to))}`);
   if (existsSync(to))
     throw new UsageError(
@@ -197,29 +217,29 @@ const refuseUnwritable = (to: string): void => {
     );
 };
 
-const deliver = (
+const outputConfig = (
   config: ConfigInput,
-  { to, dryRun, output }: Pick<Wanted, 'to' | 'dryRun' | 'output'>,
-  found: readonly Found[],
+  { to, dryRun, output }: Pick<InitOptions, 'to' | 'dryRun' | 'output'>,
+  found: readonly DiscoveredDatastore[],
 ): void => {
   const text = /\.jsonc?$/i.test(to)
     ? `${JSON.stringify(config, undefined, 2)}\n`
-    : configText(config, importedFrom(), takeoverProposals(config, found));
+    : configText(config, importPath(), takeoverProposals(config, found));
   if (!dryRun) write(to, text);
   terminal.say('');
   if (output === 'json') terminal.printData(config);
   // Do not wrap source code to the terminal width, because the continuation of a wrapped comment would become code.
-  else if (dryRun) for (const line of linesOf(text.trimEnd())) process.stdout.write(`${rendered(line, false)}\n`);
-  else terminal.print(`Wrote ${to} with ${namesOf(config).join(', ')}.`);
+  else if (dryRun) for (const line of splitLines(text.trimEnd())) process.stdout.write(`${renderLine(line, false)}\n`);
+  else terminal.print(`Wrote ${to} with ${listNames(config).join(', ')}.`);
   if (dryRun) terminal.say('This was a dry run. No file was written.');
 };
 
 /** Extracts the account ID from a cluster ARN. */
-const ownerOf = (estates: readonly RegionEstate[]): string =>
-  estates
+const accountFromArns = (inventories: readonly RegionInventory[]): string =>
+  inventories
     .flatMap(({ clusters }) => clusters)
     .find(({ group }) => group.ARN)
-    ?.group.ARN?.split(':')[4] ?? toFillIn;
+    ?.group.ARN?.split(':')[4] ?? initPlaceholder;
 
 const write = (file: string, text: string): void => {
   try {
@@ -232,7 +252,7 @@ const write = (file: string, text: string): void => {
 };
 
 /** The module that the configuration imports `defineConfig` from. This repository cannot import its own package. */
-const importedFrom = (): string => {
+const importPath = (): string => {
   const manifest = existsSync('package.json') ? parseJson(readFileSync('package.json', 'utf8')) : undefined;
   const isCheckout = Object(manifest).name === 'global-datastore-failover';
   return isCheckout ? './functions/contract/define-config.ts' : 'global-datastore-failover';

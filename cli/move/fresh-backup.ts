@@ -1,16 +1,16 @@
 import { chooseBackup } from '../../functions/backups/choose-backup.ts';
 import type { BackupState } from '../../functions/contract/backup-run.ts';
-import { dateOf, durationOf, hourMs, minuteMs } from '../../functions/shared/time.ts';
-import { readStoredIn } from '../caches/read-stored.ts';
-import { explain } from '../failure.ts';
-import { pause } from '../in-turns.ts';
-import { backupWorkflow, runBackup, stateOf } from '../runs/back-up-cache.ts';
-import type { Ended } from '../runs/run-workflow.ts';
+import { formatDateTime, formatDuration, hourMs, minuteMs } from '../../functions/shared/time.ts';
+import { listRegionBackups } from '../caches/list-stored-backups.ts';
+import { pause } from '../concurrency.ts';
+import { explainFailure } from '../failure.ts';
+import { backupWorkflow, getBackupState, runBackup } from '../runs/back-up-cache.ts';
+import type { FinishedRun } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import type { Move, Reporter } from './move.ts';
 
 /** A backup that was created for a move. */
-export interface Made {
+export interface FreshBackup {
   readonly backup: string;
   readonly dataFrom: string;
 }
@@ -19,14 +19,14 @@ export interface Made {
 export const backUpNow = async (
   session: Session,
   { name, from, reporter }: Move & { readonly reporter: Reporter },
-): Promise<Ended> => {
+): Promise<FinishedRun> => {
   const workflow = reporter.following({ ...backupWorkflow, isFresh: true });
   const run = { workflow, region: from.region, request: { cache: name } };
-  return warningOfLag(await runBackup(session, run, reporter.say), reporter);
+  return warnAboutLag(await runBackup(session, run, reporter.say), reporter);
 };
 
-const warningOfLag = (run: Ended, reporter: Reporter): Ended => {
-  const text = lagWarning(stateOf(run));
+const warnAboutLag = (run: FinishedRun, reporter: Reporter): FinishedRun => {
+  const text = lagWarning(getBackupState(run));
   if (text !== undefined) reporter.warn(text);
   return run;
 };
@@ -38,13 +38,13 @@ const warningOfLag = (run: Ended, reporter: Reporter): Ended => {
 export const lagWarning = ({ backup, manifest }: Partial<BackupState>): string | undefined => {
   if (!backup?.source || !manifest || backup.source.replicas === 0) return undefined;
   if (backup.fromPrimary && !backup.source.cluster && !manifest.fromReplica) return undefined;
-  return `${backup.name} may have been taken from replicas, so it is missing the last writes if they were lagging. Before you delete ${backup.source.replicationGroupId}, check that its ReplicationLag metric was near zero at ${dateOf(manifest.dataFrom)}.`;
+  return `${backup.name} may have been taken from replicas, so it is missing the last writes if they were lagging. Before you delete ${backup.source.replicationGroupId}, check that its ReplicationLag metric was near zero at ${formatDateTime(manifest.dataFrom)}.`;
 };
 
 const maxWaitMs = hourMs;
 const pollMs = 2000;
 
-interface Awaiting extends Pick<Move, 'name'> {
+interface CopyWait extends Pick<Move, 'name'> {
   readonly to: Pick<Move['to'], 'region'>;
   readonly reporter: Pick<Reporter, 'say'>;
 }
@@ -52,26 +52,28 @@ interface Awaiting extends Pick<Move, 'name'> {
 /** Waits until S3 has replicated the backup. Returns the reason if gdf gives up, and undefined otherwise. */
 export const waitForCopy = async (
   session: Session,
-  { name, to: { region: to }, reporter }: Awaiting,
-  made: Made,
+  { name, to: { region: to }, reporter }: CopyWait,
+  fresh: FreshBackup,
 ): Promise<string | undefined> => {
-  const began = Date.now();
-  let toldMinutes = 0;
+  const startedAt = Date.now();
+  let reportedMinutes = 0;
   for (;;) {
-    const { found } = await readStoredIn(session, { region: to, name });
-    const copy = found.outcome === 'answered' ? chooseBackup(found.value, made.backup) : undefined;
+    const { found } = await listRegionBackups(session, { region: to, name });
+    const copy = found.outcome === 'answered' ? chooseBackup(found.value, fresh.backup) : undefined;
     // Both Regions may have created a backup in the same minute, in which case a restore uses the local one.
     if (copy && 'manifest' in copy)
-      return copy.manifest.dataFrom === made.dataFrom ? undefined : `${to} has a different backup named ${made.backup}`;
+      return copy.manifest.dataFrom === fresh.dataFrom
+        ? undefined
+        : `${to} has a different backup named ${fresh.backup}`;
     const state =
       found.outcome === 'answered'
-        ? `${made.backup} is not complete in ${to}`
-        : explain(found.detail, session.place(to));
-    const waitedMs = Date.now() - began;
-    if (waitedMs >= maxWaitMs) return `after ${durationOf(maxWaitMs)}, ${state}`;
+        ? `${fresh.backup} is not complete in ${to}`
+        : explainFailure(found.detail, session.place(to));
+    const waitedMs = Date.now() - startedAt;
+    if (waitedMs >= maxWaitMs) return `after ${formatDuration(maxWaitMs)}, ${state}`;
     const minutes = Math.floor(waitedMs / minuteMs);
-    if (minutes > toldMinutes) reporter.say(`  ${minutes} of at most ${maxWaitMs / minuteMs} min: ${state}`);
-    toldMinutes = minutes;
+    if (minutes > reportedMinutes) reporter.say(`  ${minutes} of at most ${maxWaitMs / minuteMs} min: ${state}`);
+    reportedMinutes = minutes;
     await pause(session, minutes === 0 ? pollMs : 5 * pollMs);
   }
 };

@@ -1,43 +1,50 @@
-import { adoptionLine } from '../../functions/backups/advice/words.ts';
+import { adoptionLine } from '../../functions/backups/advice/messages.ts';
 import { describePass, isWarning } from '../../functions/backups/checks/findings.ts';
-import { besideOf } from '../../functions/backups/clusters.ts';
-import { deletionWithSnapshot } from '../../functions/backups/deletion.ts';
+import { getSiblingCluster } from '../../functions/backups/clusters.ts';
+import { buildDeleteWithSnapshot } from '../../functions/backups/deletion.ts';
 import { lostSettings } from '../../functions/backups/restore/create-cluster-request.ts';
-import { type Advice, stating } from '../../functions/contract/advice.ts';
+import { type Advice, withStatement } from '../../functions/contract/advice.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
-import type { Restoration, RestoreReport } from '../../functions/contract/restore.ts';
-import { type Lead, leadOf } from '../../functions/paging/lead/lead.ts';
+import type { OpenedRestore, RestoreReport } from '../../functions/contract/restore.ts';
+import { buildLead, type Lead } from '../../functions/paging/lead/lead.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
-import { ended } from '../../functions/shared/sentence.ts';
+import { withFullStop } from '../../functions/shared/sentence.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
-import { dateOf } from '../../functions/shared/time.ts';
-import { typedIn } from '../audience.ts';
-import { viewOf } from '../caches/cache-clusters.ts';
-import type { CacheReading } from '../caches/read-cache.ts';
+import { formatDateTime } from '../../functions/shared/time.ts';
+import { findClusterView } from '../caches/cache-clusters.ts';
+import type { CacheState } from '../caches/read-cache.ts';
+import { formatForTerminal } from '../format-advice.ts';
 import { pageLines } from '../runs/page-lines.ts';
-import { leftToDo } from '../runs/run-workflow.ts';
+import { actionRequiredNote } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import type { Line } from '../text.ts';
-import type { Made } from './fresh-backup.ts';
-import { commandsOf, type Ending, isWell, type Move, type Offer, placeIn } from './move.ts';
+import type { FreshBackup } from './fresh-backup.ts';
+import {
+  buildMoveCommands,
+  describeMoveLocation,
+  isMoveSuccess,
+  type Move,
+  type MoveResult,
+  type SuggestedCommand,
+} from './move.ts';
 
 /** Describes what a move would do. Omits the dry run's notes, because they describe an older backup. Pure. */
-export const planned = (
+export const describePlannedMove = (
   move: Move,
-  { manifest, order, findings = [], lastPass }: Partial<Restoration>,
-  reading: CacheReading,
-): Ending => {
+  { manifest, order, findings = [], lastPass }: Partial<OpenedRestore>,
+  reading: CacheState,
+): MoveResult => {
   const { cache, from, to } = move;
   const { now } = reading;
   const older = olderClusters(move, reading);
-  const { warnings, notes } = caveatsOf(move, 'offered');
+  const { warnings, notes } = buildCaveats(move, 'offered');
   const lost = manifest && order ? lostSettings(manifest, order) : [];
   // The new backup will have the current layout, and the move waits for its copy.
-  const found = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
+  const relevantFindings = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
   return {
     outcome: 'planned',
-    hasWarnings: found.some(isWarning),
-    summary: `Dry run: ${found.some(isWarning) ? 'the move would start, but review the warnings' : 'no blockers were found'}. Nothing changed.`,
+    hasWarnings: relevantFindings.some(isWarning),
+    summary: `Dry run: ${relevantFindings.some(isWarning) ? 'the move would start, but review the warnings' : 'no blockers were found'}. Nothing changed.`,
     facts: [
       `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
       ...warnings,
@@ -51,48 +58,53 @@ export const planned = (
       ...(lost.length > 0
         ? [`The restored cluster will not have these settings from the original cache: ${lost.join(', ')}.`]
         : []),
-      ...found.map(({ detail }) => storedAdvice(ended(detail))),
+      ...relevantFindings.map(({ detail }) => storedAdvice(withFullStop(detail))),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],
     offers: [
-      ...older.map((each): Offer => [`To see what ${each.id} contains`, commandsOf({ ...move, to: each }).compare]),
-      ['To start the move', commandsOf(move).again],
+      ...older.map(
+        (each): SuggestedCommand => [
+          `To see what ${each.id} contains`,
+          buildMoveCommands({ ...move, to: each }).compare,
+        ],
+      ),
+      ['To start the move', buildMoveCommands(move).again],
     ],
   };
 };
 
 /** Returns the other cluster in the target Region, if clients are moving from a different Region. */
-const olderClusters = ({ cache, from, to }: Move, reading: CacheReading): readonly Move['to'][] => {
-  const beside = from.region === to.region ? undefined : besideOf(cache, to);
-  return beside && viewOf(reading, beside) ? [beside] : [];
+const olderClusters = ({ cache, from, to }: Move, reading: CacheState): readonly Move['to'][] => {
+  const sibling = from.region === to.region ? undefined : getSiblingCluster(cache, to);
+  return sibling && findClusterView(reading, sibling) ? [sibling] : [];
 };
 
-interface Arrival extends Made {
+interface CompletedMove extends FreshBackup {
   readonly report: Pick<RestoreReport, 'degraded' | 'endpoint' | 'closedAt'>;
-  readonly reading: CacheReading;
+  readonly reading: CacheState;
 }
 
 /** Describes a completed move and the remaining steps. Pure. */
-export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival): Ending => {
+export const describeCompletedMove = (move: Move, { backup, dataFrom, report, reading }: CompletedMove): MoveResult => {
   const { degraded, endpoint, closedAt } = report;
   const { name, cache, from, to } = move;
   const { id } = from;
   const restart = `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${id}. Then start the writers that you stopped.`;
-  const { warnings, notes } = caveatsOf(move, 'done', [stating('RestartClients', restart)]);
+  const { warnings, notes } = buildCaveats(move, 'done', [withStatement('RestartClients', restart)]);
   // If the DNS record was not updated, DNS clients still use the old cluster.
-  const isUnused = degraded.length === 0 && viewOf(reading, from)?.globalReplicationGroupId === undefined;
-  const deletion: Offer = [
+  const isUnused = degraded.length === 0 && findClusterView(reading, from)?.globalReplicationGroupId === undefined;
+  const deletion: SuggestedCommand = [
     `You are still charged for ${id}. When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it`,
-    deletionWithSnapshot({ ...from, kind: viewOf(reading, from)?.kind }, new Date(closedAt)),
+    buildDeleteWithSnapshot({ ...from, kind: findClusterView(reading, from)?.kind }, new Date(closedAt)),
   ];
   return {
     outcome: 'moved',
     hasWarnings: degraded.length > 0,
-    summary: `${name} has moved to ${placeIn(move, to)}, with data as of ${dateOf(dataFrom)}. ${leftToDo}`,
+    summary: `${name} has moved to ${describeMoveLocation(move, to)}, with data as of ${formatDateTime(dataFrom)}. ${actionRequiredNote}`,
     facts: [
       `The parameter points to ${endpoint}.`,
       ...warnings,
-      ...degraded.map((each) => `Not done: ${ended(each)} DNS clients are still using ${id}.`),
+      ...degraded.map((each) => `Not done: ${withFullStop(each)} DNS clients are still using ${id}.`),
       `Data written to ${id} after backup ${backup} was not moved.`,
       restart,
       ...(hasServices(cache)
@@ -109,31 +121,31 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
 };
 
 /** A stopped move suggests how to continue, so it must repeat the connectivity warning from its plan. Pure. */
-export const withPathWarning = (move: Move, ending: Ending): Ending =>
-  isWell(ending.outcome) || !ending.offers?.length
-    ? ending
-    : { ...ending, facts: [...(ending.facts ?? []), ...caveatsOf(move, 'offered').warnings] };
+export const withPathWarning = (move: Move, result: MoveResult): MoveResult =>
+  isMoveSuccess(result.outcome) || !result.offers?.length
+    ? result
+    : { ...result, facts: [...(result.facts ?? []), ...buildCaveats(move, 'offered').warnings] };
 
 /** A move does not print its own page, but it has the same caveats. */
-const caveatsOf = ({ name, cache, from, to }: Move, stage: 'offered' | 'done', todos?: readonly Advice[]): Lead =>
-  leadOf(
+const buildCaveats = ({ name, cache, from, to }: Move, stage: 'offered' | 'done', todos?: readonly Advice[]): Lead =>
+  buildLead(
     { datastore: name, clients: { state: 'unchecked' }, todos, move: { stage, from: from.region, to: to.region } },
     cache,
   );
 
 /** Formats the result of a move for the terminal. If the move stopped, the reason comes before the next steps. Pure. */
-export const endingLines = (
-  { outcome, summary, page, facts = [], offers = [] }: Ending,
+export const formatMoveResult = (
+  { outcome, summary, page, facts = [], offers = [] }: MoveResult,
   session: Session,
 ): readonly Line[] => {
   const verdict: readonly Line[] = ['', { text: summary, style: styles[outcome] }];
   const rest = [
-    ...(facts.length > 0 ? ['', ...facts.map((fact) => typedIn(session, fact))] : []),
-    ...offers.flatMap(([why, command]) => ['', `${why}:`, `  ${typedIn(session, command)}`]),
+    ...(facts.length > 0 ? ['', ...facts.map((fact) => formatForTerminal(session, fact))] : []),
+    ...offers.flatMap(([purpose, command]) => ['', `${purpose}:`, `  ${formatForTerminal(session, command)}`]),
   ];
   return [
     ...(page ? ['', ...pageLines(page, session)] : []),
-    ...(isWell(outcome) ? [...rest, ...verdict] : [...verdict, ...rest]),
+    ...(isMoveSuccess(outcome) ? [...rest, ...verdict] : [...verdict, ...rest]),
   ];
 };
 

@@ -1,4 +1,4 @@
-import { idIfNeeded, placeOf } from '../../functions/backups/clusters.ts';
+import { formatClusterLocation, idIfNeeded } from '../../functions/backups/clusters.ts';
 import type { Advice } from '../../functions/contract/advice.ts';
 import type { Cluster } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
@@ -26,29 +26,29 @@ export interface Reporter {
 }
 
 /** A suggested gdf or AWS CLI command and its purpose. */
-export type Offer = readonly [why: string, command: Advice];
+export type SuggestedCommand = readonly [why: string, command: Advice];
 
 /** The result of a move, or the reason why it cannot continue. */
-export interface Ending {
+export interface MoveResult {
   readonly outcome: 'moved' | 'planned' | 'held' | 'failed';
   readonly summary: string;
   readonly hasWarnings?: boolean;
   /** The page from the move's last run. */
   readonly page?: Page;
   readonly facts?: readonly Advice[];
-  readonly offers?: readonly Offer[];
+  readonly offers?: readonly SuggestedCommand[];
 }
 
-export const isWell = (outcome: Ending['outcome']): boolean => outcome === 'moved' || outcome === 'planned';
+export const isMoveSuccess = (outcome: MoveResult['outcome']): boolean => outcome === 'moved' || outcome === 'planned';
 
-export const held = (cause: string, ...offers: readonly Offer[]): Ending => ({
+export const heldMove = (cause: string, ...offers: readonly SuggestedCommand[]): MoveResult => ({
   outcome: 'held',
   summary: `gdf did not move the clients: ${cause}.`,
   offers,
 });
 
 /** The commands for restarting a move or completing it step by step. */
-export const commandsOf = ({ name, cache, to, request: { nodeType } }: Move) => {
+export const buildMoveCommands = ({ name, cache, to, request: { nodeType } }: Move) => {
   const [region, clusterId] = [to.region, idIfNeeded(cache, to)];
   return {
     again: gdfCommand('restore', name, { fresh: true, region, nodeType }),
@@ -61,5 +61,5 @@ export const commandsOf = ({ name, cache, to, request: { nodeType } }: Move) => 
 };
 
 /** Describes a cluster by its Region, adding its ID if the Region has two clusters. */
-export const placeIn = ({ cache }: Pick<Move, 'cache'>, cluster: Cluster): string =>
-  placeOf({ region: cluster.region, id: idIfNeeded(cache, cluster) });
+export const describeMoveLocation = ({ cache }: Pick<Move, 'cache'>, cluster: Cluster): string =>
+  formatClusterLocation({ region: cluster.region, id: idIfNeeded(cache, cluster) });

@@ -1,136 +1,155 @@
-import { idIfNeeded, isSame } from '../../functions/backups/clusters.ts';
+import { idIfNeeded, isSameCluster } from '../../functions/backups/clusters.ts';
 import { BackupReport } from '../../functions/contract/backup-run.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
-import { typedIn } from '../audience.ts';
-import { backupList } from '../caches/backup-list.ts';
-import { clusterInUse, viewOf, withUsableSpares } from '../caches/cache-clusters.ts';
-import { type CacheReading, readCache } from '../caches/read-cache.ts';
-import { readStored } from '../caches/read-stored.ts';
+import { buildBackupList } from '../caches/backup-list.ts';
+import { clusterInUse, findClusterView, withUsableSpares } from '../caches/cache-clusters.ts';
+import { listStoredBackups } from '../caches/list-stored-backups.ts';
+import { type CacheState, readCache } from '../caches/read-cache.ts';
+import { formatForTerminal } from '../format-advice.ts';
 import { restoreWorkflow } from '../runs/restore-cache.ts';
-import { type Ended, type Request, runWorkflow, type Workflow } from '../runs/run-workflow.ts';
+import { type FinishedRun, type Request, runWorkflow, type Workflow } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal.ts';
-import { rendered } from '../text.ts';
+import { renderLine } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { backUpNow, type Made, waitForCopy } from './fresh-backup.ts';
-import { commandsOf, type Ending, held, type Move, type Offer, placeIn, type Reporter } from './move.ts';
-import { moved, planned } from './move-lines.ts';
-import { unreadIn, whyNoRestore, whyNoSource, whyOvertaken } from './obstacles.ts';
+import { backUpNow, type FreshBackup, waitForCopy } from './fresh-backup.ts';
+import {
+  buildMoveCommands,
+  describeMoveLocation,
+  heldMove,
+  type Move,
+  type MoveResult,
+  type Reporter,
+  type SuggestedCommand,
+} from './move.ts';
+import { describeCompletedMove, describePlannedMove } from './move-lines.ts';
+import { findConflictingChange, findRestoreBlocker, findSourceBlocker, findUnreadRegion } from './preconditions.ts';
 
 /** A move in progress. It starts regular `backup` and `restore` runs and does not store any state of its own. */
-export interface Moving extends Move {
+export interface MoveContext extends Move {
   readonly session: Session;
   readonly reporter: Reporter;
   /** The state of the cache when the move was planned. */
-  readonly reading: CacheReading;
+  readonly reading: CacheState;
   /** The outputs of the completed runs. */
   readonly runs: Partial<Record<'dryRun' | 'backup' | 'restore' | 'move', unknown>>;
 }
 
 /** Performs a dry run to find anything that would block the restore. Does not change anything. */
-export const rehearseMove = async (move: Moving, backup?: string): Promise<Ending> => {
+export const dryRunMove = async (move: MoveContext, backup?: string): Promise<MoveResult> => {
   const { run, report } = await runRestore(move, 'dryRun', { backup, dryRun: true });
-  if (report?.outcome !== 'planned') return endedBy(run);
+  if (report?.outcome !== 'planned') return resultFromRun(run);
   const checked = { reading: move.reading, dryRun: report };
-  const { restore = {} } = knownParts(RestoreState.pick({ restore: true }), run.state) ?? {};
-  return whyNoSource(move, checked) ?? whyNoRestore(move, checked) ?? planned(move, restore, move.reading);
+  const { restore = {} } = parseKnownParts(RestoreState.pick({ restore: true }), run.state) ?? {};
+  return (
+    findSourceBlocker(move, checked) ??
+    findRestoreBlocker(move, checked) ??
+    describePlannedMove(move, restore, move.reading)
+  );
 };
 
 /** Runs the steps in order until one of them ends the move. */
-export const carryOut = async (move: Moving): Promise<Ending> => {
+export const executeMove = async (move: MoveContext): Promise<MoveResult> => {
   const { name, from, to } = move;
-  const { again, existing, status } = commandsOf(move);
-  const anew: Offer = ['Clients have not moved. To start again', again];
-  const finish: Offer = [
+  const { again, existing, status } = buildMoveCommands(move);
+  const restartOffer: SuggestedCommand = ['Clients have not moved. To start again', again];
+  const finishOffer: SuggestedCommand = [
     'A restore that has already started will continue. To move the clients after it succeeds',
     existing,
   ];
-  const look: Offer = ['The clients may have moved. To see where they are', status];
-  const step = stepsOf(move);
-  const made = await step([1, `backing up ${name} in ${from.region}`], anew, () => backUp(move));
-  if ('outcome' in made) return made;
+  const statusOffer: SuggestedCommand = ['The clients may have moved. To see where they are', status];
+  const step = createStepRunner(move);
+  const fresh = await step([1, `backing up ${name} in ${from.region}`], restartOffer, () => backUp(move));
+  if ('outcome' in fresh) return fresh;
   const receiving =
-    from.region === to.region ? `checking ${made.backup}` : `waiting for S3 to copy ${made.backup} to ${to.region}`;
+    from.region === to.region ? `checking ${fresh.backup}` : `waiting for S3 to copy ${fresh.backup} to ${to.region}`;
   return (
-    (await step([2, receiving], anew, () => receive(move, made))) ??
-    (await step([3, `restoring it as ${to.id} in ${to.region}`], finish, () => restore(move, made))) ??
-    (await step([4, 'moving the clients'], look, () => moveClients(move, made)))
+    (await step([2, receiving], restartOffer, () => receive(move, fresh))) ??
+    (await step([3, `restoring it as ${to.id} in ${to.region}`], finishOffer, () => restore(move, fresh))) ??
+    (await step([4, 'moving the clients'], statusOffer, () => moveClients(move, fresh)))
   );
 };
 
 /** If gdf exits, nothing starts the next step, so both Ctrl-C and a failed call print how to continue. */
-const stepsOf =
-  ({ session, reporter }: Moving) =>
-  async <T>(heading: Parameters<Reporter['onStep']>, wayOn: Offer, work: () => Promise<T>): Promise<T | Ending> => {
-    const [why, command] = wayOn;
+const createStepRunner =
+  ({ session, reporter }: MoveContext) =>
+  async <T>(
+    heading: Parameters<Reporter['onStep']>,
+    nextStep: SuggestedCommand,
+    work: () => Promise<T>,
+  ): Promise<T | MoveResult> => {
+    const [purpose, command] = nextStep;
     reporter.onStep(...heading);
     try {
-      return await interruptible(`${why}: ${typedIn(session, command)}`, work);
+      return await interruptible(`${purpose}: ${formatForTerminal(session, command)}`, work);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      return { outcome: 'failed', summary: `gdf cannot continue: ${error.message}`, offers: [wayOn] };
+      return { outcome: 'failed', summary: `gdf cannot continue: ${error.message}`, offers: [nextStep] };
     }
   };
 
-const backUp = async (move: Moving): Promise<Made | Ending> => {
+const backUp = async (move: MoveContext): Promise<FreshBackup | MoveResult> => {
   const run = await backUpNow(move.session, move);
   move.runs.backup = run.output;
-  const { outcome, backup, dataFrom } = knownParts(BackupReport, run.output) ?? {};
-  const { again, status } = commandsOf(move);
+  const { outcome, backup, dataFrom } = parseKnownParts(BackupReport, run.output) ?? {};
+  const { again, status } = buildMoveCommands(move);
   if (outcome === 'complete' && backup !== undefined && dataFrom !== undefined) return { backup, dataFrom };
   if (outcome === 'elsewhere')
-    return held(`they have left ${move.from.region} in the meantime`, ['To see where they are', status]);
-  const then: Offer = ['After that, to start the move again', again];
-  if (outcome === 'doubtful') return { ...held(`${backup} is suspect`, then), page: run.page };
-  return { ...held('the backup failed', then), outcome: 'failed', page: run.page };
+    return heldMove(`they have left ${move.from.region} in the meantime`, ['To see where they are', status]);
+  const retryOffer: SuggestedCommand = ['After that, to start the move again', again];
+  if (outcome === 'doubtful') return { ...heldMove(`${backup} is suspect`, retryOffer), page: run.page };
+  return { ...heldMove('the backup failed', retryOffer), outcome: 'failed', page: run.page };
 };
 
-const receive = async (move: Moving, made: Made): Promise<Ending | undefined> => {
-  const cause = await waitForCopy(move.session, move, made);
-  const commands = commandsOf(move);
-  const offers: readonly Offer[] = [
+const receive = async (move: MoveContext, fresh: FreshBackup): Promise<MoveResult | undefined> => {
+  const cause = await waitForCopy(move.session, move, fresh);
+  const commands = buildMoveCommands(move);
+  const offers: readonly SuggestedCommand[] = [
     ['To see whether the copy has arrived', commands.backups],
-    ['Then, to restore it', commands.restore(made.backup)],
+    ['Then, to restore it', commands.restore(fresh.backup)],
     ['Or, if clients have written since, to start again', commands.again],
   ];
-  if (cause !== undefined) return { ...held(cause, ...offers), outcome: 'failed' };
+  if (cause !== undefined) return { ...heldMove(cause, ...offers), outcome: 'failed' };
   // Some checks need a manifest, and the first dry run had an older one or none at all.
-  const checked = (await lookAgain(move, made)) ?? (await rehearseMove(move, made.backup));
+  const checked = (await recheck(move, fresh)) ?? (await dryRunMove(move, fresh.backup));
   return checked.outcome === 'planned' ? undefined : checked;
 };
 
-const restore = async (move: Moving, made: Made): Promise<Ending | undefined> => {
+const restore = async (move: MoveContext, fresh: FreshBackup): Promise<MoveResult | undefined> => {
   // Regions on 0.3.0 or earlier support neither field. Their runs move the clients automatically if the cache does not
   // accept writes.
-  const keepClients = knownParts(RestoreReport, move.runs.dryRun)?.inUse && true;
-  const { run, report } = await runRestore(move, 'restore', { backup: made.backup, keepClients });
-  if (report?.outcome === 'restored') return moved(move, { ...made, report, reading: move.reading });
-  return report?.outcome === 'held' && report.obstacles.length === 0 ? lookAgain(move, made) : endedBy(run);
+  const keepClients = parseKnownParts(RestoreReport, move.runs.dryRun)?.inUse && true;
+  const { run, report } = await runRestore(move, 'restore', { backup: fresh.backup, keepClients });
+  if (report?.outcome === 'restored') return describeCompletedMove(move, { ...fresh, report, reading: move.reading });
+  return report?.outcome === 'held' && report.obstacles.length === 0 ? recheck(move, fresh) : resultFromRun(run);
 };
 
-const moveClients = async (move: Moving, made: Made): Promise<Ending> => {
+const moveClients = async (move: MoveContext, fresh: FreshBackup): Promise<MoveResult> => {
   const { run, report } = await runRestore(move, 'move', { existing: true, nodeType: undefined });
-  return report?.outcome === 'published' ? moved(move, { ...made, report, reading: move.reading }) : endedBy(run);
+  return report?.outcome === 'published'
+    ? describeCompletedMove(move, { ...fresh, report, reading: move.reading })
+    : resultFromRun(run);
 };
 
 /** Rechecks the cache, because the user confirmed the move based on a state that may be hours old. */
-const lookAgain = async (move: Moving, { backup }: Made): Promise<Ending | undefined> => {
+const recheck = async (move: MoveContext, { backup }: FreshBackup): Promise<MoveResult | undefined> => {
   const { session, name, cache, to } = move;
-  const [reading, stored] = await Promise.all([readPatiently(move), readStored(session, [name, cache])]);
+  const [reading, stored] = await Promise.all([readWithRetries(move), listStoredBackups(session, [name, cache])]);
   // Someone may have followed the instructions in the restore's page.
-  if (isSame(clusterInUse(reading), to)) return held(`someone has moved them to ${placeIn(move, to)} in the meantime`);
-  const doubt = backupList([name, cache], stored).backups.find((each) => each.backup === backup)?.doubt;
-  const isRestored = viewOf(reading, to)?.backup === backup;
+  if (isSameCluster(clusterInUse(reading), to))
+    return heldMove(`someone has moved them to ${describeMoveLocation(move, to)} in the meantime`);
+  const suspectReason = buildBackupList([name, cache], stored).backups.find((each) => each.backup === backup)?.doubt;
+  const isRestored = findClusterView(reading, to)?.backup === backup;
   const isReplaced = move.runs.restore !== undefined && !isRestored;
   const cause =
-    whyOvertaken(move, [move.reading, reading]) ??
+    findConflictingChange(move, [move.reading, reading]) ??
     (isReplaced ? 'the restored cluster no longer exists' : undefined) ??
-    (doubt && `${backup} is now suspect: ${doubt}`);
+    (suspectReason && `${backup} is now suspect: ${suspectReason}`);
   if (cause === undefined) return undefined;
-  const commands = commandsOf(move);
+  const commands = buildMoveCommands(move);
   const next = isRestored ? commands.existing : commands.restore(backup);
-  return held(
+  return heldMove(
     cause,
     ['To see where they are', commands.status],
     [`If they should still use the data from ${backup} in ${to.region}`, next],
@@ -138,34 +157,34 @@ const lookAgain = async (move: Moving, { backup }: Made): Promise<Ending | undef
 };
 
 /** Retries the read, so that one slow response does not abort a move while writers are stopped. */
-const readPatiently = async (move: Moving, attempts = 3): Promise<CacheReading> => {
+const readWithRetries = async (move: MoveContext, attempts = 3): Promise<CacheState> => {
   const reading = await readCache(move.session, [move.name, move.cache]);
-  return attempts > 1 && unreadIn(reading) ? readPatiently(move, attempts - 1) : reading;
+  return attempts > 1 && findUnreadRegion(reading) ? readWithRetries(move, attempts - 1) : reading;
 };
 
 const runRestore = async (
-  { session, name, reading, to, request, runs, reporter }: Moving,
-  which: keyof Moving['runs'],
-  more: Request,
+  { session, name, reading, to, request, runs, reporter }: MoveContext,
+  stage: keyof MoveContext['runs'],
+  overrides: Request,
 ) => {
   // Hide these details: the first dry run would show an older backup, and the restore would report that clients are not
   // being moved.
   const workflow: Workflow = {
     ...restoreWorkflow,
     detailOf: (step, flags) =>
-      which === 'dryRun' || (which === 'restore' && step.state === 'PublishCache')
+      stage === 'dryRun' || (stage === 'restore' && step.state === 'PublishCache')
         ? undefined
         : restoreWorkflow.detailOf(step, flags),
   };
-  const asked = { cache: name, ...request, clusterId: idIfNeeded(withUsableSpares(reading), to), ...more };
-  const run = await runWorkflow(session, { workflow: reporter.following(workflow), region: to.region, request: asked });
-  runs[which] = run.output;
-  return { run, report: knownParts(RestoreReport, run.output) };
+  const input = { cache: name, ...request, clusterId: idIfNeeded(withUsableSpares(reading), to), ...overrides };
+  const run = await runWorkflow(session, { workflow: reporter.following(workflow), region: to.region, request: input });
+  runs[stage] = run.output;
+  return { run, report: parseKnownParts(RestoreReport, run.output) };
 };
 
 /** The page from a held or failed run explains how to continue. */
-const endedBy = ({ result, page, verdict }: Ended): Ending => ({
+const resultFromRun = ({ result, page, verdict }: FinishedRun): MoveResult => ({
   outcome: result === 'held' ? 'held' : 'failed',
-  summary: `The move is not complete. ${rendered(verdict, false)}`,
+  summary: `The move is not complete. ${renderLine(verdict, false)}`,
   page,
 });

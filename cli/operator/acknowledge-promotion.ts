@@ -1,13 +1,13 @@
 import { parameters } from '../../functions/aws/parameters.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Acknowledgement } from '../../functions/contract/operator-parameters.ts';
-import { callOfRunAtWork } from '../../functions/health/signs-of-probes.ts';
+import { findCallInProgress } from '../../functions/health/probe-signals.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { highestOf } from '../../functions/state/published-parameter.ts';
-import { askInTime } from '../aws/reach-aws.ts';
-import { theDatastore } from '../datastores.ts';
-import { explain, refusalsAmong, refuseBadCredentials } from '../failure.ts';
+import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import { resolveDatastore } from '../datastores.ts';
+import { assertValidCredentials, explainFailure, explainRejections } from '../failure.ts';
 import { type ChangeOptions, openSession } from '../session.ts';
 import { readReport } from '../status/read-region.ts';
 import { interruptible, terminal } from '../terminal.ts';
@@ -25,23 +25,25 @@ export const acknowledgePromotion = async (
   { name, ...statement }: Pick<Acknowledgement, 'by' | 'reason'> & { readonly name: string },
 ): Promise<number> => {
   const session = await openSession(connection);
-  const [datastore, inFile] = theDatastore(session.config, name);
-  const regions = Object.keys(inFile.replicationGroups);
-  const reports = await Promise.all(regions.map((region) => readReport(session, { region, name, datastore: inFile })));
+  const [datastore, datastoreConfig] = resolveDatastore(session.config, name);
+  const regions = Object.keys(datastoreConfig.replicationGroups);
+  const reports = await Promise.all(
+    regions.map((region) => readReport(session, { region, name, datastore: datastoreConfig })),
+  );
   const published = reports.map(({ region, published }) => [region, published] as const);
-  const lead = highestOf(published.map(([, read]) => valueIfAnswered(read)));
-  if (!lead) {
-    refuseBadCredentials(session, published);
-    const [refusal] = published.flatMap(([region, read]) => refusalsAmong([read], session.place(region)));
+  const latest = withHighestEpoch(published.map(([, read]) => valueIfAnswered(read)));
+  if (!latest) {
+    assertValidCredentials(session, published);
+    const [rejection] = published.flatMap(([region, read]) => explainRejections([read], session.place(region)));
     throw new UsageError(
       published.every(([, { outcome }]) => outcome === 'answered')
         ? `${datastore} has no parameter yet: there is nothing to acknowledge`
-        : `the parameter for ${datastore} cannot be read in any Region: ${refusal ?? 'try again when a Region is reachable'}`,
+        : `the parameter for ${datastore} cannot be read in any Region: ${rejection ?? 'try again when a Region is reachable'}`,
     );
   }
-  const { epoch, promotedAt, primaryRegion } = lead;
+  const { epoch, promotedAt, primaryRegion } = latest;
   // Until a failover is published, the parameters refer to an earlier failover or to none.
-  const calls = reports.flatMap(({ incident }) => callOfRunAtWork(incident) ?? []);
+  const calls = reports.flatMap(({ incident }) => findCallInProgress(incident) ?? []);
   const call = calls.find((each) => each.kind === 'promote' && each.epoch.counter > epoch.counter);
   if (call)
     throw new UsageError(
@@ -63,14 +65,17 @@ export const acknowledgePromotion = async (
     Promise.all(
       targets.map(async (region) => {
         const write = () =>
-          parameters(session.world(region)).write(namesIn(session.config).acknowledgedParameter(datastore), value);
-        return { region, result: await askInTime(session, region, write) };
+          parameters(session.world(region)).write(
+            deploymentNames(session.config).acknowledgedParameter(datastore),
+            value,
+          );
+        return { region, result: await callWithTimeout(session, region, write) };
       }),
     ),
   );
   const isStored = written.some(({ result }) => result.outcome === 'answered');
-  const isAway = ({ outcome }: CallResult<unknown>): boolean => isStored && outcome === 'dark';
-  const status = written.every(({ result }) => result.outcome === 'answered' || isAway(result)) ? 0 : 1;
+  const isUnreachable = ({ outcome }: CallResult<unknown>): boolean => isStored && outcome === 'dark';
+  const status = written.every(({ result }) => result.outcome === 'answered' || isUnreachable(result)) ? 0 : 1;
   if (connection.output === 'json') {
     terminal.printData(written.map(({ region, result }) => ({ region, acknowledged: result.outcome === 'answered' })));
     return status;
@@ -80,13 +85,13 @@ export const acknowledgePromotion = async (
     ...columns(
       written.map(({ region, result }) => {
         if (result.outcome === 'answered') return [region, { text: 'the cooldown has ended', style: 'good' }];
-        if (isAway(result)) return [region, 'not responding: it will read the acknowledgement when it recovers'];
-        const text = `the change could not be confirmed: ${explain(result.detail, session.place(region))}`;
+        if (isUnreachable(result)) return [region, 'not responding: it will read the acknowledgement when it recovers'];
+        const text = `the change could not be confirmed: ${explainFailure(result.detail, session.place(region))}`;
         return [region, { text, style: 'bad' }];
       }),
     ),
   );
-  if (written.some(({ result }) => isAway(result)))
+  if (written.some(({ result }) => isUnreachable(result)))
     terminal.say('If that Region still runs release 0.2.0 or earlier, run this command again when it recovers.');
   return status;
 };

@@ -1,12 +1,12 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import type { Named } from '../datastores.ts';
+import type { NamedDatastore } from '../datastores.ts';
+import { readGameDay } from '../in-progress/game-day.ts';
+import { findUnpublishedCall } from '../in-progress/promotion.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { readReport } from '../status/read-region.ts';
 import { type Line, timeText } from '../text.ts';
-import { readGameDay } from '../under-way/game-day.ts';
-import { unpublishedCall } from '../under-way/promotion.ts';
 
 /** The effects of a pause on promotions and game days in progress. */
 interface PauseWarnings {
@@ -27,15 +27,15 @@ interface Pause {
  */
 export const readPauseWarnings = async (
   session: Session,
-  named: Named,
+  selected: NamedDatastore,
   { paused, resume }: Pause,
 ): Promise<PauseWarnings> => {
-  const [name, datastore] = named;
-  const [day, ...reports] = await Promise.all([
-    readGameDay(session, named),
+  const [name, datastore] = selected;
+  const [gameDay, ...reports] = await Promise.all([
+    readGameDay(session, selected),
     ...Object.keys(datastore.replicationGroups).map((region) => readReport(session, { region, name, datastore })),
   ]);
-  const call = unpublishedCall(reports, Date.now());
+  const call = findUnpublishedCall(reports, Date.now());
   // Operators may deliberately pause only a third Region to stop it from promoting itself too.
   if (call && [call.from, call.to].some((region) => paused.includes(region))) {
     const text = `The promotion of ${call.to} was requested at ${timeText(call.calledAt, Date.now())}, and a pause does not stop it. Clients may stay on ${call.from}, unable to write, until the pause ends.`;
@@ -46,7 +46,7 @@ export const readPauseWarnings = async (
     ];
     return { lines, strandsClients: true };
   }
-  const refused = valueIfAnswered(day)?.movesTo.find((region) => paused.includes(region));
-  const text = `A game day is running. While automation is paused, it cannot move the primary to ${refused}, so it will not pass.`;
-  return { lines: refused === undefined ? [] : [{ text, style: 'warn' }], strandsClients: false };
+  const blockedRegion = valueIfAnswered(gameDay)?.movesTo.find((region) => paused.includes(region));
+  const text = `A game day is running. While automation is paused, it cannot move the primary to ${blockedRegion}, so it will not pass.`;
+  return { lines: blockedRegion === undefined ? [] : [{ text, style: 'warn' }], strandsClients: false };
 };

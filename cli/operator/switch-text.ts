@@ -1,6 +1,10 @@
 import type { Automation } from '../../functions/contract/policy.ts';
 import type { CallResult, Parameter } from '../../functions/ports.ts';
-import { automationInForce, type InForce, switchOf } from '../../functions/state/automation-switch.ts';
+import {
+  type EffectiveAutomation,
+  getEffectiveAutomation,
+  parseSwitch,
+} from '../../functions/state/automation-switch.ts';
 import { timeText } from '../text.ts';
 
 /** A Region's automation settings as read by gdf. `configured` is the deployed mode, if known. */
@@ -10,24 +14,24 @@ interface AutomationReading {
 }
 
 /** The automation mode in effect, or `unknown` if it depends on something that could not be read. */
-export type Known = InForce | { readonly automation: 'unknown'; readonly note: string };
+export type DisplayedAutomation = EffectiveAutomation | { readonly automation: 'unknown'; readonly note: string };
 
 /**
  * Pure. A switch that gdf cannot read is not reported as `unreadable`, because the functions may still be able to read
  * it.
  */
-export const automationKnown = ({ configured, read }: AutomationReading, now: number): Known => {
+export const getDisplayedAutomation = ({ configured, read }: AutomationReading, now: number): DisplayedAutomation => {
   if (read.outcome !== 'answered') return { automation: 'unknown', note: 'the automation switch could not be read' };
-  const inForce = automationInForce(configured ?? 'auto', { read, now: new Date(now) });
+  const inForce = getEffectiveAutomation(configured ?? 'auto', { read, now: new Date(now) });
   if (configured !== undefined || inForce.automation === 'off' || inForce.automation === 'unreadable') return inForce;
   return { automation: 'unknown', note: 'the deployed setting could not be read' };
 };
 
 /** Describes the automation switch, such as `approve, set by grace until 17:00:00 UTC: link is flapping`. Pure. */
 export const switchText = (parameter: Parameter, now: number): string => {
-  const asked = parameter.isEncrypted ? 'it is a SecureString' : switchOf(parameter.value.trim());
-  if (typeof asked === 'string') return `invalid, treated as off (${asked})`;
-  const { automation, by, until, reason } = asked;
+  const setting = parameter.isEncrypted ? 'it is a SecureString' : parseSwitch(parameter.value.trim());
+  if (typeof setting === 'string') return `invalid, treated as off (${setting})`;
+  const { automation, by, until, reason } = setting;
   const end = until && `${Date.parse(until) > now ? 'until' : 'ended'} ${timeText(until, now)}`;
   return [automation, by && `set by ${by}`, end].filter(Boolean).join(', ') + (reason ? `: ${reason}` : '');
 };
@@ -36,6 +40,6 @@ export const switchText = (parameter: Parameter, now: number): string => {
  * Whether a switch would still restrict automation when a pause ends. There is only one switch, so the pause would
  * replace it and leave automation less restricted than before. Pure.
  */
-export const outlasts = ({ configured = 'auto', read }: AutomationReading, until: string): boolean =>
+export const outlastsPause = ({ configured = 'auto', read }: AutomationReading, until: string): boolean =>
   read.outcome === 'answered' &&
-  automationInForce(configured, { read, now: new Date(until) }).automation !== configured;
+  getEffectiveAutomation(configured, { read, now: new Date(until) }).automation !== configured;

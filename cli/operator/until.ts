@@ -9,17 +9,18 @@ const units: Readonly<Record<string, number>> = { s: 1000, m: minuteMs, h: hourM
  * Parses a duration such as `1h30m`, a date, or a time with a time zone into a timestamp. A date means 00:00 UTC.
  * Throws `UsageError` if the text is invalid, or if the time is in the past or too far ahead for the switch. Pure.
  */
-export const instantOf = (text: string, now: Date): string => {
-  const duration = durationIn(text);
-  const at = duration === undefined ? timeIn(text) : now.getTime() + duration;
-  if (at === undefined) throw new UsageError(`--until: '${text}' is not a valid time. Use ${adviceOn(text, now)}.`);
-  if (at <= now.getTime()) throw new UsageError(`--until: ${text} is not in the future.`);
-  if (at - now.getTime() > maxSwitchDays * dayMs)
+export const parseUntil = (text: string, now: Date): string => {
+  const duration = parseDuration(text);
+  const timestamp = duration === undefined ? parseTime(text) : now.getTime() + duration;
+  if (timestamp === undefined)
+    throw new UsageError(`--until: '${text}' is not a valid time. Use ${suggestFormat(text, now)}.`);
+  if (timestamp <= now.getTime()) throw new UsageError(`--until: ${text} is not in the future.`);
+  if (timestamp - now.getTime() > maxSwitchDays * dayMs)
     throw new UsageError(`--until: ${text} is more than ${maxSwitchDays} days away. For a longer pause, omit --until.`);
-  return new Date(at).toISOString();
+  return new Date(timestamp).toISOString();
 };
 
-const durationIn = (text: string): number | undefined =>
+const parseDuration = (text: string): number | undefined =>
   /^(\d+(\.\d+)?[smhd] ?)+$/i.test(text)
     ? [...text.toLowerCase().matchAll(/([\d.]+)(.)/g)].reduce(
         (ms, [, count, unit = '']) => ms + Number(count) * (units[unit] ?? 0),
@@ -28,7 +29,7 @@ const durationIn = (text: string): number | undefined =>
     : undefined;
 
 /** Also accepts a time in the format that gdf prints. `Date.parse` alone would accept February 30. */
-const timeIn = (text: string): number | undefined => {
+const parseTime = (text: string): number | undefined => {
   const iso = text
     .toUpperCase()
     .replace(/ ?UTC$/, 'Z')
@@ -39,12 +40,12 @@ const timeIn = (text: string): number | undefined => {
 };
 
 /** Suggests the valid text that is closest to the input, or otherwise gives examples. */
-const adviceOn = (text: string, now: Date): string => {
+const suggestFormat = (text: string, now: Date): string => {
   const short = text
     .toLowerCase()
     .replace(/ *(sec|second|min|minute|hr|hour|day)s? */g, (word) => word.trim().charAt(0));
-  if (durationIn(short) !== undefined) return short;
-  if (timeIn(`${text}Z`) !== undefined)
+  if (parseDuration(short) !== undefined) return short;
+  if (parseTime(`${text}Z`) !== undefined)
     return `${text.replace(' ', 'T')}Z for UTC, or add your UTC offset, such as +01:00`;
   const later = new Date(now.getTime() + 2 * dayMs).toISOString();
   return `30m, 1h30m, 2d, ${later.slice(0, 10)} or ${later.slice(0, 13)}:00Z`;

@@ -1,16 +1,16 @@
-import { refugeOf } from '../../functions/backups/checks/refuge.ts';
+import { getRecoveryRegion } from '../../functions/backups/checks/recovery-region.ts';
 import { isObserved } from '../../functions/contract/availability.ts';
 import type { Outage } from '../../functions/contract/journal.ts';
-import { hasHost, laggingAmong } from '../../functions/paging/lead/groups.ts';
+import { listLaggingServices, usesCurrentEndpoint } from '../../functions/paging/lead/groups.ts';
 import type { Lead } from '../../functions/paging/lead/lead.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
-import type { PlacedState } from '../../functions/restart/service-state.ts';
-import { durationOf } from '../../functions/shared/time.ts';
-import { adviceOf } from '../caches/cache-todo.ts';
-import { type CacheReading, type CacheRegion, regionInUse } from '../caches/read-cache.ts';
-import { highestPublishedIn } from '../status/clients.ts';
+import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
+import { formatDuration } from '../../functions/shared/time.ts';
+import { recommendCacheAction } from '../caches/cache-todo.ts';
+import { type CacheRegion, type CacheState, regionInUse } from '../caches/read-cache.ts';
+import { getHighestPublished } from '../status/clients.ts';
 import type { Status } from '../status/read-status.ts';
-import { standbyIn } from '../status/standby.ts';
+import { findStandby } from '../status/standby.ts';
 import { alarming, availabilityStyles, type Piece, warning } from '../text.ts';
 
 /**
@@ -25,30 +25,30 @@ export const writesCell = (
 ): Piece => {
   if (!isObserved(clients)) return warning('unknown');
   if (clients.state === 'unserved' && clients.where === undefined)
-    return alarming(outage ? `DOWN, ${durationOf(now - Date.parse(outage.downSince ?? outage.since))}` : 'DOWN');
+    return alarming(outage ? `DOWN, ${formatDuration(now - Date.parse(outage.downSince ?? outage.since))}` : 'DOWN');
   if (state === 'unserved') return alarming('DOWN for some');
   const isAccepted = [clients, ...(clients.groups ?? [])].every((each) => each.state === 'served');
   return { text: isAccepted ? 'accepted' : 'unknown', style: availabilityStyles[state] };
 };
 
 /** Shows the worst service state, or how many services have the current endpoint. */
-export const servicesCell = (services: readonly PlacedState[] = []): Piece | undefined => {
+export const servicesCell = (services: readonly RegionalServiceState[] = []): Piece | undefined => {
   if (services.length === 0) return undefined;
-  const lagging = laggingAmong(services).map(({ state }) => state);
+  const lagging = listLaggingServices(services).map(({ state }) => state);
   if (lagging.includes('stuck')) return alarming('stuck');
   const worst = lagging.find((state) => state !== 'restarting') ?? lagging[0];
   if (worst) return warning(worst);
   if (services.some(({ findings }) => findings?.some(isBlocking))) return warning('at risk');
-  const current = services.filter(hasHost);
-  if (current.length === 0) return warning('unknown');
-  if (current.every(({ isIdle }) => isIdle)) return warning('no tasks');
-  return current.length === services.length ? 'ok' : warning(`${current.length}/${services.length} ok`);
+  const upToDate = services.filter(usesCurrentEndpoint);
+  if (upToDate.length === 0) return warning('unknown');
+  if (upToDate.every(({ isIdle }) => isIdle)) return warning('no tasks');
+  return upToDate.length === services.length ? 'ok' : warning(`${upToDate.length}/${services.length} ok`);
 };
 
 /** The Region that would take over. */
 export const standbyCell = (status: Status): Piece => {
-  const { standby } = standbyIn(status);
-  const published = highestPublishedIn(status.regions);
+  const { standby } = findStandby(status);
+  const published = getHighestPublished(status.regions);
   if (published?.separated) return warning('none');
   if (standby && standby.region !== published?.primaryRegion)
     return standby.isDown ? alarming(`${standby.region}, down`) : standby.region;
@@ -62,17 +62,18 @@ export const standbyCell = (status: Status): Piece => {
  * Returns the Region of the recommended or running restore, or otherwise the Region that would restore after a Region
  * outage.
  */
-export const restoreTarget = (reading: CacheReading): CacheRegion | undefined => {
+export const restoreTarget = (reading: CacheState): CacheRegion | undefined => {
   const { cache, regions, run } = reading;
-  const target = adviceOf(reading, '').move?.to ?? run?.region ?? refugeOf(cache, regionInUse(regions));
+  const target =
+    recommendCacheAction(reading, '').move?.to ?? run?.region ?? getRecoveryRegion(cache, regionInUse(regions));
   return regions.find(({ region }) => region === target);
 };
 
 /** Shows the age of the last good backup in the restore target Region. */
-export const backupCell = (reading: CacheReading): Piece => {
+export const backupCell = (reading: CacheState): Piece => {
   const backup = restoreTarget(reading)?.backup;
   if (!backup) return warning('none');
   if (backup.outcome !== 'answered') return warning('unknown');
   if (!backup.value) return alarming('no backup');
-  return `backup, ${durationOf(reading.now.getTime() - Date.parse(backup.value.dataFrom))}`;
+  return `backup, ${formatDuration(reading.now.getTime() - Date.parse(backup.value.dataFrom))}`;
 };

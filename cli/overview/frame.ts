@@ -1,6 +1,6 @@
 import type { Region } from '../../functions/contract/region.ts';
-import type { CacheReading } from '../caches/read-cache.ts';
-import { isSilent } from '../status/read-region.ts';
+import type { CacheState } from '../caches/read-cache.ts';
+import { isRegionUnreachable } from '../status/read-region.ts';
 import type { Status } from '../status/read-status.ts';
 import { type Line, type Piece, table } from '../text.ts';
 
@@ -8,22 +8,22 @@ import { type Line, type Piece, table } from '../text.ts';
 
 export interface Readings {
   readonly datastores: readonly Status[];
-  readonly caches: readonly CacheReading[];
+  readonly caches: readonly CacheState[];
 }
 
 /**
  * Lists the Regions that did not respond for any datastore or cache. The headline lists them, so warnings do not repeat
  * them.
  */
-export const silentRegions = ({ datastores, caches }: Readings): readonly Region[] => {
+export const listUnreachableRegions = ({ datastores, caches }: Readings): readonly Region[] => {
   const reads = [...datastores.flatMap(({ regions }) => regions), ...caches.flatMap(({ regions }) => regions)];
-  return [...Map.groupBy(reads, ({ region }) => region)].flatMap(([region, those]) =>
-    those.every(isSilent) ? region : [],
+  return [...Map.groupBy(reads, ({ region }) => region)].flatMap(([region, group]) =>
+    group.every(isRegionUnreachable) ? region : [],
   );
 };
 
-export const headline = (silent: readonly Region[]): Line => [
-  ...silent.map((region): Piece => ({ text: `${region} is not responding. `, style: 'bad' })),
+export const headline = (unreachable: readonly Region[]): Line => [
+  ...unreachable.map((region): Piece => ({ text: `${region} is not responding. `, style: 'bad' })),
   { text: 'For details, run the command with a name.', style: 'dim' },
 ];
 
@@ -36,12 +36,12 @@ export const sparseTable = <Title extends string>(
   rows: readonly Cells<Title>[],
 ): readonly Line[] => {
   const used = titles.filter((title) => rows.some((row) => row[title] !== undefined));
-  const cellsOf = (row: Cells<Title>): readonly Piece[] => used.map((title) => row[title] ?? '-');
-  return table(used, rows.map(cellsOf));
+  const toCells = (row: Cells<Title>): readonly Piece[] => used.map((title) => row[title] ?? '-');
+  return table(used, rows.map(toCells));
 };
 
 /** Printed last if the exit status is 0 but would be 1 with `--caches`. */
-export const uncountedCaches: Line = {
+export const ignoredCachesWarning: Line = {
   text: 'The exit status is 0 only because it ignores backed-up caches. To include them, add --caches.',
   style: 'warn',
 };

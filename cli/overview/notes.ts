@@ -24,22 +24,25 @@ export interface Note {
 /** Formats one line per distinct note, prefixed with the names that it applies to. */
 export const noteLines = <Each extends Entry>(
   all: readonly Each[],
-  notesOf: (entry: Each) => readonly Note[],
+  getNotes: (entry: Each) => readonly Note[],
 ): readonly Line[] => {
   const notes = all.flatMap((entry) =>
-    groupsBy(notesOf(entry), ({ text }) => text).map((same) => {
-      const regions = [...new Set(same.flatMap(({ region }) => region ?? []))];
-      return { ...same[0], name: entry.name, where: regions.length > 0 ? ` in ${regions.join(' and ')}` : '' };
+    groupsBy(getNotes(entry), ({ text }) => text).map((group) => {
+      const regions = [...new Set(group.flatMap(({ region }) => region ?? []))];
+      return { ...group[0], name: entry.name, where: regions.length > 0 ? ` in ${regions.join(' and ')}` : '' };
     }),
   );
   const worstFirst = notes.toSorted((a, b) => Number(b.style === 'bad') - Number(a.style === 'bad'));
-  return groupsBy(worstFirst, (note) => `${note.where}:${withoutTimes(generalised(note, () => ' NAME'))}`).map(
-    (same) => {
-      const [first] = same;
-      const names = [...new Set(same.map(({ name }) => name))];
+  return groupsBy(worstFirst, (note) => `${note.where}:${withoutTimes(removeName(note, () => ' NAME'))}`).map(
+    (group) => {
+      const [first] = group;
+      const names = [...new Set(group.map(({ name }) => name))];
       const text =
-        names.length > 1 ? generalised(first, (command) => argumentFor(command, { names, all })) : first.text;
-      return compact({ text: `${labelOf(names, all)}${first.where}: ${withRanges(text, same)}`, style: first.style });
+        names.length > 1 ? removeName(first, (command) => buildArgument(command, { names, all })) : first.text;
+      return compact({
+        text: `${buildLabel(names, all)}${first.where}: ${withRanges(text, group)}`,
+        style: first.style,
+      });
     },
   );
 };
@@ -48,16 +51,18 @@ export const noteLines = <Each extends Entry>(
  * Matches a time of day or the number in a duration. These can differ by a few seconds between caches that fail or move
  * together.
  */
-const times = /(?<= )(?:(\d\d):\d\d:\d\d(?= UTC)|\d+(?= (?:s|min|hours)\b))/g;
+const timePattern = /(?<= )(?:(\d\d):\d\d:\d\d(?= UTC)|\d+(?= (?:s|min|hours)\b))/g;
 
 /** Keeps the hour, so that a range never spans midnight. */
-const withoutTimes = (text: string): string => text.replace(times, '$1#');
+const withoutTimes = (text: string): string => text.replace(timePattern, '$1#');
 
 /** Replaces each time that differs between the notes with a range. */
 const withRanges = (text: string, notes: readonly Note[]): string => {
-  const found = notes.map((note) => [...(note.text.match(times) ?? [])]);
-  return text.replace(times, (own) => {
-    const values = found.map((each) => each.shift() ?? own).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const found = notes.map((note) => [...(note.text.match(timePattern) ?? [])]);
+  return text.replace(timePattern, (value) => {
+    const values = found
+      .map((each) => each.shift() ?? value)
+      .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
     return [...new Set([values[0], values.at(-1)])].join('-');
   });
 };
@@ -65,7 +70,7 @@ const withRanges = (text: string, notes: readonly Note[]): string => {
 const maxListed = 3;
 
 /** Builds a label such as `sessions, carts` or `Each datastore except orders`. */
-const labelOf = (names: readonly string[], all: readonly Entry[]): string => {
+const buildLabel = (names: readonly string[], all: readonly Entry[]): string => {
   if (names.length <= maxListed) return names.join(', ');
   const kinds = [...new Set(all.flatMap(({ name, kind }) => (names.includes(name) ? kind : [])))];
   const others = all.flatMap(({ name, kind }) => (kinds.includes(kind) && !names.includes(name) ? name : []));
@@ -83,7 +88,7 @@ interface Command {
  * Removes the entry's name from a text. Only commands and "NAME is" are changed, because a name can be an ordinary
  * word.
  */
-const generalised = (
+const removeName = (
   { text, name }: { readonly text: string; readonly name: string },
   argument: (command: Command) => string,
 ): string =>
@@ -98,7 +103,7 @@ const generalised = (
  * Returns the argument that makes a command act on exactly these names. A command that accepts only one name gets a
  * placeholder.
  */
-const argumentFor = (
+const buildArgument = (
   { verb, options }: Command,
   { names, all }: { readonly names: readonly string[]; readonly all: readonly Entry[] },
 ): string => {

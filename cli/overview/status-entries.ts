@@ -1,27 +1,27 @@
 import { nextStep } from '../../functions/advice/next-step.ts';
-import { print, statementsIn } from '../../functions/contract/advice.ts';
+import { getStatements, print } from '../../functions/contract/advice.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { deadlineOf } from '../../functions/paging/deadline.ts';
+import { getApprovalDeadline } from '../../functions/paging/deadline.ts';
 import type { Lead } from '../../functions/paging/lead/lead.ts';
-import { type Listing, serviceWarning } from '../../functions/paging/lead/reach.ts';
-import { pendingQuestion } from '../../functions/reconcile/question.ts';
-import type { PlacedState } from '../../functions/restart/service-state.ts';
+import { type ReachConfig, serviceWarning } from '../../functions/paging/lead/reach.ts';
+import { getPendingApproval } from '../../functions/reconcile/approval-request.ts';
+import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { outageOf } from '../caches/cache-clients.ts';
-import { cacheDetailLines, freshMoveHome, leadOfCache, waysHome } from '../caches/cache-status.ts';
-import { adviceOf } from '../caches/cache-todo.ts';
-import { type CacheReading, regionInUse } from '../caches/read-cache.ts';
+import { findCacheOutage } from '../caches/cache-clients.ts';
+import { buildCacheHeadline, cacheDetailLines, failbackOptions, freshFailbackCommand } from '../caches/cache-status.ts';
+import { recommendCacheAction } from '../caches/cache-todo.ts';
+import { type CacheState, regionInUse } from '../caches/read-cache.ts';
 import { serviceWarnings } from '../services/service-status.ts';
-import { hasSecondWriter, highestPublishedIn } from '../status/clients.ts';
-import { factsOfStatus } from '../status/facts.ts';
+import { getHighestPublished, hasSecondWriter } from '../status/clients.ts';
+import { collectStatusFacts } from '../status/facts.ts';
+import { describeNextStep, type Hints } from '../status/next-step.ts';
 import type { Status } from '../status/read-status.ts';
-import { detailLines, leadOfStatus } from '../status/status-lines.ts';
-import { type Hints, todoOf } from '../status/todo.ts';
+import { buildDatastoreHeadline, detailLines } from '../status/status-lines.ts';
 import { alarming, type Line, warning } from '../text.ts';
 import { backupCell, servicesCell, standbyCell, writesCell } from './cells.ts';
 import type { Cells } from './frame.ts';
 import type { Entry, Note } from './notes.ts';
-import { caveatsOf, warningsIn } from './warnings.ts';
+import { extractCaveats, extractWarnings } from './warnings.ts';
 
 /**
  * Builds a `gdf status` overview entry from the details of one datastore or cache. Every function in this file is pure.
@@ -58,20 +58,20 @@ interface Context extends Hints {
 
 export const datastoreEntry = (status: Status, context: Context): StatusEntry => {
   const { regions, readAt: now } = status;
-  const lead = leadOfStatus(status, context);
-  const { asking, successor, unpublished } = factsOfStatus(status);
+  const lead = buildDatastoreHeadline(status, context);
+  const { asking, successor, unpublished } = collectStatusFacts(status);
   const outage = regions
     .flatMap(({ incident }) => valueIfAnswered(incident)?.outage ?? [])
     .find(({ servedSince }) => servedSince === undefined);
   const isAtRisk = lead.state !== 'unserved' && hasSecondWriter(status);
-  const found: Found = {
+  const source: EntrySource = {
     ...status,
     kind: 'datastore',
     cache: status.datastore,
     lead: withoutRepeatedPath(lead),
     isReplaced: (successor ?? unpublished) !== undefined,
     // The roles are unknown during an outage.
-    inUse: highestPublishedIn(regions)?.primaryRegion,
+    inUse: getHighestPublished(regions)?.primaryRegion,
     details: detailLines(status, context),
     cells: {
       WRITES: isAtRisk ? alarming('AT RISK') : writesCell(lead, { outage, now }),
@@ -80,31 +80,31 @@ export const datastoreEntry = (status: Status, context: Context): StatusEntry =>
     action: datastoreAction(status, context),
     isInAll: asking.length > 0,
   };
-  return entryOf(found, context);
+  return buildEntry(source, context);
 };
 
 const datastoreAction = (status: Status, hints: Hints): Action | undefined => {
   const { regions, readAt: now } = status;
-  const [step, todo] = [nextStep(factsOfStatus(status)), todoOf(status, hints)];
+  const [step, todo] = [nextStep(collectStatusFacts(status)), describeNextStep(status, hints)];
   if (step.code === 'FollowRun') return { code: 'wait', cell: 'wait', todo };
   if (step.code !== 'Answer') return undefined;
   const incident = valueIfAnswered(regions.find(({ region }) => region === step.region)?.incident);
-  const request = incident && pendingQuestion(incident, now);
+  const request = incident && getPendingApproval(incident, now);
   // `gdf approve --all` skips separations.
   if (!request || request.asked.action === 'separate') return undefined;
-  const deadline = Date.parse(deadlineOf(request, incident.gameDayPause, now));
+  const deadline = Date.parse(getApprovalDeadline(request, incident.gameDayPause, now));
   return { code: 'approve', cell: 'approve', deadline, todo };
 };
 
-export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry => {
+export const cacheEntry = (reading: CacheState, context: Context): StatusEntry => {
   const { follows, regions, now } = reading;
-  const lead = leadOfCache(reading, context.flags);
-  const [outage, inUse] = [outageOf(reading), regionInUse(regions)];
-  const moveHome = freshMoveHome(reading, context.flags);
-  const found: Found = {
+  const lead = buildCacheHeadline(reading, context.flags);
+  const [outage, inUse] = [findCacheOutage(reading), regionInUse(regions)];
+  const failbackCommand = freshFailbackCommand(reading, context.flags);
+  const source: EntrySource = {
     ...reading,
     kind: 'backed-up cache',
-    lead: inUse === reading.cache.home && !adviceOf(reading, '').move ? withoutRepeatedPath(lead) : lead,
+    lead: inUse === reading.cache.home && !recommendCacheAction(reading, '').move ? withoutRepeatedPath(lead) : lead,
     inUse,
     details: cacheDetailLines(reading),
     cells:
@@ -113,17 +113,19 @@ export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry
         : { WRITES: `see ${follows}`, REGION: undefined, FALLBACK: backupCell(reading) },
     action: cacheAction(reading, context),
     lastSteps: [
-      ...(moveHome ? [`To preview a failback with the current data: ${moveHome}`] : []),
-      ...waysHome(reading, context.flags).map((way) => `If your application cannot reach ${inUse}, ${way}`),
+      ...(failbackCommand ? [`To preview a failback with the current data: ${failbackCommand}`] : []),
+      ...failbackOptions(reading, context.flags).map(
+        (option) => `If your application cannot reach ${inUse}, ${option}`,
+      ),
     ],
     isInAll: outage !== undefined,
   };
-  return entryOf(found, context);
+  return buildEntry(source, context);
 };
 
-const cacheAction = (reading: CacheReading, { flags }: Hints): Action | undefined => {
+const cacheAction = (reading: CacheState, { flags }: Hints): Action | undefined => {
   const { run } = reading;
-  const { step, todos, condition } = adviceOf(reading, flags);
+  const { step, todos, condition } = recommendCacheAction(reading, flags);
   if (step === 'Restore') return { code: 'restore', cell: 'restore', todo: todos[0], condition };
   if (!run || (step !== undefined && step !== 'AwaitRun')) return undefined;
   return { code: 'wait', cell: 'restoring', todo: todos[0] };
@@ -134,27 +136,27 @@ const cacheAction = (reading: CacheReading, { flags }: Hints): Action | undefine
  */
 const withoutRepeatedPath = (lead: Lead): Lead => ({
   ...lead,
-  warnings: lead.warnings.filter((each) => !statementsIn(each).some(({ code }) => code === 'NeedsPath')),
+  warnings: lead.warnings.filter((each) => !getStatements(each).some(({ code }) => code === 'NeedsPath')),
 });
 
-interface Found extends Omit<StatusEntry, 'warnings' | 'steps'> {
-  readonly cache: Listing;
+interface EntrySource extends Omit<StatusEntry, 'warnings' | 'steps'> {
+  readonly cache: ReachConfig;
   readonly lead: Lead;
   readonly inUse: Region | undefined;
   /** Another Region may have taken over from `inUse`. */
   readonly isReplaced?: boolean;
   readonly details: readonly Line[];
-  readonly services?: readonly PlacedState[];
+  readonly services?: readonly RegionalServiceState[];
   readonly lastSteps?: readonly string[];
 }
 
-const entryOf = (found: Found, { config, silent }: Context): StatusEntry => {
-  const { name, kind, cache, lead, inUse, details, services, cells, action, lastSteps = [], isInAll } = found;
+const buildEntry = (source: EntrySource, { config, silent }: Context): StatusEntry => {
+  const { name, kind, cache, lead, inUse, details, services, cells, action, lastSteps = [], isInAll } = source;
   const todos = lead.isIdle ? [] : [lead.todo, ...lead.moreTodos].map((each) => print(config, each));
   const steps = [...todos.filter((each) => each !== action?.todo), ...lastSteps];
-  const isLost = inUse !== undefined && silent.includes(inUse) && !found.isReplaced;
+  const isLost = inUse !== undefined && silent.includes(inUse) && !source.isReplaced;
   // There is no need to warn that no service uses a cache in a failed Region.
-  const unused = isLost && serviceWarning(cache, { stage: 'past', to: inUse, services });
+  const obviousWarning = isLost && serviceWarning(cache, { stage: 'past', to: inUse, services });
   return {
     name,
     kind,
@@ -168,9 +170,9 @@ const entryOf = (found: Found, { config, silent }: Context): StatusEntry => {
       ...cells,
     },
     warnings: [
-      ...caveatsOf(lead, isLost),
-      ...lead.warnings.filter((each) => each !== unused).map((each) => warning(print(config, each))),
-      ...warningsIn([...details, ...serviceWarnings(services)], silent),
+      ...extractCaveats(lead, isLost),
+      ...lead.warnings.filter((each) => each !== obviousWarning).map((each) => warning(print(config, each))),
+      ...extractWarnings([...details, ...serviceWarnings(services)], silent),
     ],
     steps: steps.map((text) => ({ text, style: 'strong' })),
   };

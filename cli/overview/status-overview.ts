@@ -1,17 +1,17 @@
 import { nothingToDo } from '../../functions/paging/lead/lead.ts';
-import { timeOf } from '../../functions/shared/time.ts';
+import { formatTime } from '../../functions/shared/time.ts';
 import { counted } from '../../report/format.ts';
 import { groupsBy } from '../groups-by.ts';
 import { gdf } from '../programs.ts';
-import type { Hints } from '../status/todo.ts';
-import { compact, type Line, rendered } from '../text.ts';
-import { headline, type Readings, silentRegions, sparseTable } from './frame.ts';
+import type { Hints } from '../status/next-step.ts';
+import { compact, type Line, renderLine } from '../text.ts';
+import { headline, listUnreachableRegions, type Readings, sparseTable } from './frame.ts';
 import { noteLines } from './notes.ts';
 import { type Action, cacheEntry, datastoreEntry, type StatusEntry, statusTitles } from './status-entries.ts';
 
 /** Formats `gdf status` for several datastores and caches: one row each, followed by warnings and next steps. Pure. */
 export const statusOverview = (readings: Readings, { config, flags }: Hints): readonly Line[] => {
-  const context = { config, flags, silent: silentRegions(readings) };
+  const context = { config, flags, silent: listUnreachableRegions(readings) };
   const all = [
     ...readings.datastores.map((each) => datastoreEntry(each, context)),
     ...readings.caches.map((each) => cacheEntry(each, context)),
@@ -19,7 +19,7 @@ export const statusOverview = (readings: Readings, { config, flags }: Hints): re
   const rows = all.map(({ cells }) => cells);
   const others = noteLines(all, ({ steps }) => steps);
   const watch = `${gdf} status --watch${flags}`;
-  const offersWatch = others.some((line) => rendered(line, false).endsWith(watch));
+  const offersWatch = others.some((line) => renderLine(line, false).endsWith(watch));
   const steps = [
     ...approvalLines(all, flags),
     ...restoreLines(all, flags),
@@ -39,25 +39,28 @@ const withAction = (all: readonly StatusEntry[], code: Action['code']): readonly
   all.filter(({ action }) => action?.code === code);
 
 /** `--all` is suggested only if it would not affect any row that needs a different step. */
-const areAll = (these: readonly StatusEntry[], all: readonly StatusEntry[]): boolean =>
-  these.length > 1 && all.every((each) => !each.isInAll || each.kind !== these[0]?.kind || these.includes(each));
+const canUseAll = (entries: readonly StatusEntry[], all: readonly StatusEntry[]): boolean =>
+  entries.length > 1 && all.every((each) => !each.isInAll || each.kind !== entries[0]?.kind || entries.includes(each));
 
 const approvalLines = (all: readonly StatusEntry[], flags: string): readonly Line[] => {
-  const these = withAction(all, 'approve');
-  const [first, second] = these;
+  const entries = withAction(all, 'approve');
+  const [first, second] = entries;
   if (!first) return [];
-  const which = areAll(these, all) ? '--all' : second ? 'NAME' : first.name;
-  const deadline = timeOf(Math.min(...these.flatMap(({ action }) => action?.deadline ?? [])));
+  const argument = canUseAll(entries, all) ? '--all' : second ? 'NAME' : first.name;
+  const deadline = formatTime(Math.min(...entries.flatMap(({ action }) => action?.deadline ?? [])));
   return [
-    stepLine(`To respond to ${counted(these.length, 'request')} by ${deadline}`, `${gdf} approve ${which}${flags}`),
+    stepLine(
+      `To respond to ${counted(entries.length, 'request')} by ${deadline}`,
+      `${gdf} approve ${argument}${flags}`,
+    ),
   ];
 };
 
 /** A restore loses writes, so the suggestion keeps its condition. */
 const restoreLines = (all: readonly StatusEntry[], flags: string): readonly Line[] =>
-  groupsBy(withAction(all, 'restore'), ({ action }) => `${action?.condition}`).map((these) => {
-    const which = areAll(these, all) ? '--all' : these.map(({ name }) => name).join(' ');
-    return stepLine(`${these[0].action?.condition}`, `${gdf} restore ${which}${flags}`);
+  groupsBy(withAction(all, 'restore'), ({ action }) => `${action?.condition}`).map((entries) => {
+    const argument = canUseAll(entries, all) ? '--all' : entries.map(({ name }) => name).join(' ');
+    return stepLine(`${entries[0].action?.condition}`, `${gdf} restore ${argument}${flags}`);
   });
 
 const stepLine = (purpose: string, command: string): Line =>

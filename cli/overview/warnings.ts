@@ -1,40 +1,40 @@
 import { isObserved } from '../../functions/contract/availability.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Lead } from '../../functions/paging/lead/lead.ts';
-import { availabilityStyles, isHang, type Line, type Piece, rendered, type Style } from '../text.ts';
+import { availabilityStyles, isHang, type Line, type Piece, renderLine, type Style } from '../text.ts';
 import type { Note } from './notes.ts';
 
 /**
  * Extracts the warnings from a detailed status. They are identified by their style, so a new warning does not need any
  * code here. Pure.
  */
-export const warningsIn = (details: readonly Line[], silent: readonly Region[]): readonly Note[] =>
+export const extractWarnings = (details: readonly Line[], unreachable: readonly Region[]): readonly Note[] =>
   details.flatMap((line): readonly Note[] => {
     const pieces = [line].flat();
-    const style = pieces.map(severityOf).find(Boolean);
+    const style = pieces.map(getSeverity).find(Boolean);
     if (!style) return [];
     const { titles = [], cells = [] } = { ...pieces.findLast(isHang)?.row };
     const [region] = cells;
-    if (titles[0] !== 'REGION' || typeof region !== 'string') return [{ text: inOneSentence(line), style }];
-    if (silent.includes(region)) return [];
+    if (titles[0] !== 'REGION' || typeof region !== 'string') return [{ text: flattenColumns(line), style }];
+    if (unreachable.includes(region)) return [];
     return cells.flatMap((cell, column) => {
       // If a row has only one cell after the Region, that cell applies to the whole Region.
       const title = cells.length > 2 ? `${titles[column]?.toLowerCase()}: ` : '';
-      return severityOf(cell) ? { region, text: `${title}${rendered(cell, false)}`, style: severityOf(cell) } : [];
+      return getSeverity(cell) ? { region, text: `${title}${renderLine(cell, false)}`, style: getSeverity(cell) } : [];
     });
   });
 
-const severityOf = (piece: Piece): Style | undefined =>
+const getSeverity = (piece: Piece): Style | undefined =>
   typeof piece !== 'string' && (piece.style === 'warn' || piece.style === 'bad') ? piece.style : undefined;
 
-const inOneSentence = (line: Line): string => rendered(line, false).trim().replace(/ {2,}/g, ': ');
+const flattenColumns = (line: Line): string => renderLine(line, false).trim().replace(/ {2,}/g, ': ');
 
 /**
  * Extracts the parts of a status headline that its table row does not show: why writes are failing, and each sentence
  * after the evidence. `isExplained` means that the active Region is unreachable, which the overview states only once.
  * Pure.
  */
-export const caveatsOf = ({ line, clients, state }: Lead, isExplained: boolean): readonly Note[] => {
+export const extractCaveats = ({ line, clients, state }: Lead, isExplained: boolean): readonly Note[] => {
   if (!isObserved(clients)) return [];
   const evidence = `: ${clients.detail.replace(/\.+$/, '')}.`;
   const end = line.includes(evidence) ? line.indexOf(evidence) + evidence.length : 0;

@@ -9,23 +9,23 @@ import type { Member, ProxyPlan } from './plan.ts';
  */
 export const checkPlan = ({ datastore, members, nameserver, addresses = {} }: ProxyPlan): void => {
   if (!DatastoreName.safeParse(datastore).success)
-    throw refusal(`${quoted(datastore)} is not a valid datastore name`, 'correct the configuration');
+    throw planError(`${quote(datastore)} is not a valid datastore name`, 'correct the configuration');
   for (const member of members) checkMember(member);
   if (nameserver !== undefined && !isAddressWithPort(nameserver))
-    throw refusal(`the name server ${quoted(nameserver)} is not an IPv4 address with a port`, restartSandbox);
+    throw planError(`the name server ${quote(nameserver)} is not an IPv4 address with a port`, restartSandbox);
   for (const [host, address] of Object.entries(addresses))
     if (!isIPv4(address))
-      throw refusal(`${quoted(host)} resolves to ${quoted(address)}, which is not an IPv4 address`, restartSandbox);
+      throw planError(`${quote(host)} resolves to ${quote(address)}, which is not an IPv4 address`, restartSandbox);
 };
 
 const restartSandbox = 'restart the sandbox';
 
 const checkMember = ({ region, host, port }: Member): void => {
   if (!Region.safeParse(region).success)
-    throw refusal(`${quoted(region)} is not a Region`, 'correct the configuration');
+    throw planError(`${quote(region)} is not a Region`, 'correct the configuration');
   const remedy = 'check that the response comes from ElastiCache and not from a server set in AWS_ENDPOINT_URL';
-  if (!isDnsName(host)) throw refusal(`the endpoint in ${region} is ${quoted(host)}, which is not a DNS name`, remedy);
-  if (!isPort(port)) throw refusal(`the endpoint in ${region} has port ${quoted(port)}, which is not valid`, remedy);
+  if (!isDnsName(host)) throw planError(`the endpoint in ${region} is ${quote(host)}, which is not a DNS name`, remedy);
+  if (!isPort(port)) throw planError(`the endpoint in ${region} has port ${quote(port)}, which is not valid`, remedy);
 };
 
 const isDnsName = (host: string): boolean => host.length <= 253 && /^\w[\w-]{0,62}(\.\w[\w-]{0,62})*\.?$/.test(host);
@@ -39,7 +39,7 @@ const isAddressWithPort = (text: string): boolean => {
 };
 
 /** JSON escapes line breaks, which keeps the message on one line. */
-const quoted = (value: string | number): string => JSON.stringify(String(value));
+const quote = (value: string | number): string => JSON.stringify(String(value));
 
-const refusal = (problem: string, remedy: string): UsageError =>
+const planError = (problem: string, remedy: string): UsageError =>
   new UsageError(`cannot generate the proxy files because ${problem}: ${remedy}`);

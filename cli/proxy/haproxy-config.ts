@@ -39,12 +39,12 @@ const settingsSection = ({ ca }: ProxyPlan): string => {
     PROXY_CA_FILE: ca ? authorityFile : '@system-ca',
     PROXY_STALE_READS: 'false',
   };
-  const is = (name: string, value: string): string => `streq("${variable(name)}","${value}")`;
+  const equals = (name: string, value: string): string => `streq("${variable(name)}","${value}")`;
   return `global
 ${Object.entries(defaults)
-  .map(([name, value]) => `.if ${is(name, '')}\n  setenv ${name} ${value}\n.endif`)
+  .map(([name, value]) => `.if ${equals(name, '')}\n  setenv ${name} ${value}\n.endif`)
   .join('\n')}
-.if !${is('PROXY_STALE_READS', 'true')} && !${is('PROXY_STALE_READS', 'false')}
+.if !${equals('PROXY_STALE_READS', 'true')} && !${equals('PROXY_STALE_READS', 'false')}
   .alert "PROXY_STALE_READS must be true or false."
 .endif`;
 };

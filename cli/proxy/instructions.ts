@@ -1,14 +1,14 @@
 import path from 'node:path';
 import { shellWord } from '../text.ts';
-import { type Destination, destinationOf } from './listen-address.ts';
+import { type Destination, parseListenAddress } from './listen-address.ts';
 import { configFile, defaultAddresses } from './plan.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The inputs that determine how a proxy is started. */
-export interface Start {
+export interface StartOptions {
   readonly folder: string;
-  readonly hasLogin: boolean;
+  readonly usesAuth: boolean;
   /** Only the sandbox provides its password. */
   readonly sandbox?: { readonly password?: string | undefined } | undefined;
   /** gdf's environment, which HAProxy may inherit. An empty variable is treated as unset. */
@@ -18,40 +18,40 @@ export interface Start {
 const placeholder = 'PASSWORD';
 
 /** Returns the command that starts HAProxy and the URL for connecting to it. Never prints a real password. Pure. */
-export const instructions = (start: Start): readonly string[] => {
-  const variables = { ...loginVariables(start), ...otherVariables(start.environment) };
-  const destination = destinationOf(variables.PROXY_LISTEN ?? '') ?? { hostAndPort: defaultAddresses.listen };
+export const startInstructions = (start: StartOptions): readonly string[] => {
+  const variables = { ...authVariables(start), ...otherVariables(start.environment) };
+  const destination = parseListenAddress(variables.PROXY_LISTEN ?? '') ?? { hostAndPort: defaultAddresses.listen };
   return [
     'Start HAProxy 2.6 or later alongside your application:',
-    `  ${[...assignments(variables, start.environment), 'haproxy -f', shellWord(configIn(start.folder))].join(' ')}`,
+    `  ${[...assignments(variables, start.environment), 'haproxy -f', shellWord(configPath(start.folder))].join(' ')}`,
     '',
     'socket' in destination
       ? `Point the application to the socket ${destination.socket}, or to this URL if its client library supports it:`
       : 'Point the application to this URL:',
-    `  ${urlOf(destination, variables)}`,
+    `  ${buildUrl(destination, variables)}`,
     '',
-    ...(variables.CACHE_PASSWORD === placeholder ? onPlaceholder(variables) : []),
-    `${onOtherPorts(variables)}All settings: docs/proxy-reference.md`,
+    ...(variables.CACHE_PASSWORD === placeholder ? placeholderHint(variables) : []),
+    `${otherPortsHint(variables)}All settings: docs/proxy-reference.md`,
   ];
 };
 
 /** Returns a warning if the command does not use the `PROXY_LISTEN` value from the environment. Pure. */
-export const onListenAddress = ({ PROXY_LISTEN: listen }: Environment): readonly string[] =>
-  listen && !destinationOf(listen)
+export const listenAddressWarning = ({ PROXY_LISTEN: listen }: Environment): readonly string[] =>
+  listen && !parseListenAddress(listen)
     ? [
         `PROXY_LISTEN: expected an address with a port, such as 127.0.0.1:6380, or an absolute path, but got ${JSON.stringify(listen)}. The printed command uses ${defaultAddresses.listen}.`,
       ]
     : [];
 
 /** The sandbox does not have a user name, and it has its own certificate authority. */
-const loginVariables = ({ hasLogin, sandbox, environment }: Start): Environment => ({
-  CACHE_USER: hasLogin && !sandbox ? environment.CACHE_USER : '',
-  CACHE_PASSWORD: hasLogin ? (sandbox?.password ?? placeholder) : '',
+const authVariables = ({ usesAuth, sandbox, environment }: StartOptions): Environment => ({
+  CACHE_USER: usesAuth && !sandbox ? environment.CACHE_USER : '',
+  CACHE_PASSWORD: usesAuth ? (sandbox?.password ?? placeholder) : '',
   PROXY_CA_FILE: sandbox ? '' : environment.PROXY_CA_FILE,
 });
 
 const otherVariables = ({ PROXY_LISTEN: listen, ...others }: Environment): Environment => ({
-  PROXY_LISTEN: listen && !destinationOf(listen) ? defaultAddresses.listen : listen,
+  PROXY_LISTEN: listen && !parseListenAddress(listen) ? defaultAddresses.listen : listen,
   PROXY_STATUS: others.PROXY_STATUS,
   PROXY_EPOCH_FILE: others.PROXY_EPOCH_FILE,
   PROXY_STALE_READS: others.PROXY_STALE_READS,
@@ -67,26 +67,29 @@ const assignments = (variables: Environment, environment: Environment): readonly
     .map(([name, value = '']) => `${name}=${value === placeholder ? `'${value}'` : shellWord(value)}`);
 
 /** HAProxy would interpret a leading dash as an option. */
-const configIn = (folder: string): string => path.join(folder, configFile).replace(/^-/, './-');
+const configPath = (folder: string): string => path.join(folder, configFile).replace(/^-/, './-');
 
-const urlOf = (destination: Destination, { CACHE_USER: user = '', CACHE_PASSWORD: password }: Environment): string => {
-  const login = password ? `${percentEncoded(user)}:${percentEncoded(password)}@` : '';
-  if ('socket' in destination) return `unix://${login}${destination.socket.split('/').map(percentEncoded).join('/')}`;
-  return `redis://${login}${destination.hostAndPort}`;
+const buildUrl = (
+  destination: Destination,
+  { CACHE_USER: user = '', CACHE_PASSWORD: password }: Environment,
+): string => {
+  const userInfo = password ? `${percentEncode(user)}:${percentEncode(password)}@` : '';
+  if ('socket' in destination) return `unix://${userInfo}${destination.socket.split('/').map(percentEncode).join('/')}`;
+  return `redis://${userInfo}${destination.hostAndPort}`;
 };
 
 /** Also encodes the five characters that `encodeURIComponent` skips, because a shell interprets them. */
-const percentEncoded = (text: string): string =>
-  encodeURIComponent(text).replace(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`);
+const percentEncode = (text: string): string =>
+  encodeURIComponent(text).replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
 
-const onPlaceholder = ({ CACHE_USER: user }: Environment): readonly string[] => [
+const placeholderHint = ({ CACHE_USER: user }: Environment): readonly string[] => [
   `Replace ${placeholder} with the cache's password. Percent-encode it only in the URL: # becomes %23.`,
   ...(user
     ? []
     : [`If the credentials include a user name, also set CACHE_USER and use USER:${placeholder}@ in the URL.`]),
 ];
 
-const onOtherPorts = ({ PROXY_LISTEN: listen, PROXY_STATUS: status }: Environment): string => {
+const otherPortsHint = ({ PROXY_LISTEN: listen, PROXY_STATUS: status }: Environment): string => {
   const unset = [!listen && 'PROXY_LISTEN=127.0.0.1:6380', !status && 'PROXY_STATUS=127.0.0.1:8405'].filter(Boolean);
   if (unset.length === 0) return '';
   return `For ${unset.length === 1 ? 'another port' : 'other ports'}, set ${unset.join(' and ')}. `;

@@ -5,7 +5,7 @@ import { isPort } from './check-plan.ts';
 export type Destination = { readonly hostAndPort: string } | { readonly socket: string };
 
 /** Parses `PROXY_LISTEN` as HAProxy's `bind` does. Undefined if the address cannot be expressed as a URL. Pure. */
-export const destinationOf = (listen: string): Destination | undefined => {
+export const parseListenAddress = (listen: string): Destination | undefined => {
   const [first = ''] = listen.split(',');
   const [, family, address = ''] = /^(?:(unix|ipv4|ipv6)@)?(.*)$/.exec(first) ?? [];
   // Accept only absolute paths, because HAProxy and the application would resolve a relative path from different

@@ -15,13 +15,14 @@ const scripts = new URL('../proxy/lua/', import.meta.url);
  */
 export const proxyFiles = (plan: ProxyPlan): ProxyFiles => {
   checkPlan(plan);
-  const mark = `Written by "gdf proxy ${plan.datastore}", which overwrites any changes.`;
-  const files = new Map([[configFile, `# ${mark}\n${haproxyConfig(plan)}`]]);
+  const header = `Written by "gdf proxy ${plan.datastore}", which overwrites any changes.`;
+  const files = new Map([[configFile, `# ${header}\n${haproxyConfig(plan)}`]]);
   for (const name of readdirSync(scripts).toSorted())
-    files.set(name, `-- ${mark}\n${readFileSync(new URL(name, scripts), 'utf8')}`);
-  if (plan.tls && plan.ca) files.set(authorityFile, `# ${mark}\n${plan.ca.trim()}\n`);
+    files.set(name, `-- ${header}\n${readFileSync(new URL(name, scripts), 'utf8')}`);
+  if (plan.tls && plan.ca) files.set(authorityFile, `# ${header}\n${plan.ca.trim()}\n`);
   return files;
 };
 
 /** Returns the datastore that gdf generated a file for, or undefined for any other file. */
-export const writtenFor = (text: string): string | undefined => /Written by "gdf proxy ([a-z0-9-]+)"/.exec(text)?.[1];
+export const parseOwnerDatastore = (text: string): string | undefined =>
+  /Written by "gdf proxy ([a-z0-9-]+)"/.exec(text)?.[1];

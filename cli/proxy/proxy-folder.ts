@@ -2,21 +2,21 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, w
 import path from 'node:path';
 import { UsageError } from '../usage-error.ts';
 import { configFile } from './plan.ts';
-import { type ProxyFiles, writtenFor } from './proxy-files.ts';
+import { type ProxyFiles, parseOwnerDatastore } from './proxy-files.ts';
 
 /**
  * Returns the files that differ from those in the folder. Throws `UsageError` if one would overwrite a file that does
  * not belong to this proxy.
  */
-export const changedIn = (folder: string, files: ProxyFiles): ProxyFiles =>
-  onDisk(folder, () => new Map([...files].filter(([name, text]) => differs(path.join(folder, name), text))));
+export const findChangedProxyFiles = (folder: string, files: ProxyFiles): ProxyFiles =>
+  withFileErrors(folder, () => new Map([...files].filter(([name, text]) => differs(path.join(folder, name), text))));
 
 /** Whether a proxy may already be running from this folder. */
 export const hasProxy = (folder: string): boolean => existsSync(path.join(folder, configFile));
 
 /** Stages all files before replacing any, so that a full disk leaves the folder unchanged. Throws `UsageError`. */
-export const writeInto = (folder: string, files: ProxyFiles): void =>
-  onDisk(folder, () => {
+export const writeProxyFiles = (folder: string, files: ProxyFiles): void =>
+  withFileErrors(folder, () => {
     if (files.size === 0) return;
     mkdirSync(folder, { recursive: true });
     const staging = mkdtempSync(path.join(folder, '.gdf-'));
@@ -30,14 +30,14 @@ export const writeInto = (folder: string, files: ProxyFiles): void =>
 
 const differs = (file: string, text: string): boolean => {
   if (!existsSync(file)) return true;
-  const found = readFileSync(file, 'utf8');
-  const owner = writtenFor(found);
-  if (owner === writtenFor(text)) return found !== text;
-  const whose = owner ? `belongs to the proxy for ${owner}` : 'already exists and was not written by gdf';
-  throw new UsageError(`${file} ${whose}: choose another folder with --to`);
+  const existing = readFileSync(file, 'utf8');
+  const owner = parseOwnerDatastore(existing);
+  if (owner === parseOwnerDatastore(text)) return existing !== text;
+  const problem = owner ? `belongs to the proxy for ${owner}` : 'already exists and was not written by gdf';
+  throw new UsageError(`${file} ${problem}: choose another folder with --to`);
 };
 
-const onDisk = <T>(folder: string, work: () => T): T => {
+const withFileErrors = <T>(folder: string, work: () => T): T => {
   try {
     return work();
   } catch (cause) {

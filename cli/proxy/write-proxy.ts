@@ -1,35 +1,35 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { cacheAccessAt, sandboxAddress } from '../aws/sandbox.ts';
-import { onOtherConfiguration, readDeployed } from '../deployed.ts';
+import { fetchCacheAccess, sandboxAddress } from '../aws/sandbox.ts';
+import { describeConfigDrift, readDeployed } from '../deployed.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { columns, indented, type Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { instructions, onListenAddress } from './instructions.ts';
+import { listenAddressWarning, startInstructions } from './instructions.ts';
 import type { ProxyPlan } from './plan.ts';
 import { proxyFiles } from './proxy-files.ts';
-import { changedIn, hasProxy, writeInto } from './proxy-folder.ts';
+import { findChangedProxyFiles, hasProxy, writeProxyFiles } from './proxy-folder.ts';
 import { proxiedDatastore, readPlan } from './read-plan.ts';
 
 type Options = ChangeOptions & { readonly to: string };
 
 /** Writes the HAProxy files to a folder. Does not change anything in AWS or read any secrets. Throws `UsageError`. */
-export const writeProxy = async (typed: string | undefined, options: Options): Promise<void> => {
+export const writeProxy = async (requestedName: string | undefined, options: Options): Promise<void> => {
   const { to, dryRun } = options;
   if (to === '') throw new UsageError('--to: expected a folder, such as proxy');
   const session = await openSession(options);
-  const named = proxiedDatastore(session.config, typed);
-  const [name, datastore] = named;
-  const read = await readPlan(session, named);
-  const sandbox = options.sandbox ? await cacheAccessAt(sandboxAddress(options.port), name) : undefined;
+  const selected = proxiedDatastore(session.config, requestedName);
+  const [name, datastore] = selected;
+  const read = await readPlan(session, selected);
+  const sandbox = options.sandbox ? await fetchCacheAccess(sandboxAddress(options.port), name) : undefined;
   const plan = {
     ...read,
     ...(sandbox && { ca: sandbox.ca, nameserver: sandbox.nameserver, addresses: sandbox.addresses }),
   };
-  const changed = changedIn(to, proxyFiles(plan));
+  const changed = findChangedProxyFiles(to, proxyFiles(plan));
   const wasWritten = hasProxy(to);
-  if (!dryRun) writeInto(to, changed);
+  if (!dryRun) writeProxyFiles(to, changed);
 
   const write = [...changed.keys()];
   if (session.output === 'json')
@@ -37,12 +37,15 @@ export const writeProxy = async (typed: string | undefined, options: Options): P
   else if (dryRun && write.length > 0) terminal.print(...write.map((file) => `Would write ${file}`));
   else {
     const result = write.length > 0 ? `Wrote the proxy files for ${name} to ${to}` : `${to} is up to date`;
-    const start = { folder: to, hasLogin: datastore.access.auth !== 'none', sandbox, environment: process.env };
-    const restart = wasWritten && write.length > 0 ? [onRestart, ''] : [];
-    terminal.print(...resultLines(result, plan), '', ...restart, ...instructions(start));
-    for (const text of onListenAddress(process.env)) terminal.say({ text, style: 'warn' });
+    const start = { folder: to, usesAuth: datastore.access.auth !== 'none', sandbox, environment: process.env };
+    const restart = wasWritten && write.length > 0 ? [restartNotice, ''] : [];
+    terminal.print(...resultLines(result, plan), '', ...restart, ...startInstructions(start));
+    for (const text of listenAddressWarning(process.env)) terminal.say({ text, style: 'warn' });
   }
-  const warnings = [...onPaths(datastore), ...(sandbox ? [onSandbox] : await onDeployment(session, plan))];
+  const warnings = [
+    ...connectivityWarnings(datastore),
+    ...(sandbox ? [sandboxNotice] : await deploymentWarnings(session, plan)),
+  ];
   for (const text of warnings) terminal.say({ text, style: 'warn' });
 };
 
@@ -51,23 +54,23 @@ const resultLines = (result: string, { members, tls }: ProxyPlan): readonly Line
   ...columns(members.map(({ region, host, port }) => [region, `${host}:${port}`])).map(indented),
 ];
 
-const onRestart = 'A running proxy keeps using its old files. Copy the whole folder to each proxy and restart it.';
+const restartNotice = 'A running proxy keeps using its old files. Copy the whole folder to each proxy and restart it.';
 
-const onSandbox =
+const sandboxNotice =
   'These files work only with this sandbox, where the proxy can reach every Region. Regenerate them each time you start a sandbox.';
 
-const onPaths = ({ network }: Datastore): readonly string[] => {
-  const alone = Object.entries(network).flatMap(([region, { reachesOthers }]) => (reachesOthers ? [] : [region]));
-  if (alone.length === 0) return [];
+const connectivityWarnings = ({ network }: Datastore): readonly string[] => {
+  const isolated = Object.entries(network).flatMap(([region, { reachesOthers }]) => (reachesOthers ? [] : [region]));
+  if (isolated.length === 0) return [];
   return [
-    `The configuration does not set reachesOthers in ${alone.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-connectivity-between-the-vpcs`,
+    `The configuration does not set reachesOthers in ${isolated.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-connectivity-between-the-vpcs`,
   ];
 };
 
 /** The local file may set `announcePrimary` even though the deployed configuration does not. */
-const onDeployment = async (session: Session, { datastore, members }: ProxyPlan): Promise<readonly string[]> => {
+const deploymentWarnings = async (session: Session, { datastore, members }: ProxyPlan): Promise<readonly string[]> => {
   const deployed = await Promise.all(members.map(({ region }) => readDeployed(session, region, datastore)));
-  const others = members.filter((_, index) => valueIfAnswered(deployed[index])?.isOther).map(({ region }) => region);
-  if (others.length === 0) return [];
-  return [`${onOtherConfiguration(others)} The proxy follows a failover only if announcePrimary is deployed.`];
+  const drifted = members.filter((_, index) => valueIfAnswered(deployed[index])?.isOther).map(({ region }) => region);
+  if (drifted.length === 0) return [];
+  return [`${describeConfigDrift(drifted)} The proxy follows a failover only if announcePrimary is deployed.`];
 };

@@ -1,7 +1,7 @@
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
 
-interface Compared {
+interface ClusterModeCheck {
   /** The path of the datastore or cache in the configuration, such as `backups.catalog`. */
   readonly path: string;
   readonly clusterMode: boolean | undefined;
@@ -12,13 +12,19 @@ interface Compared {
  * Returns a warning if `clusterMode` contradicts every published endpoint. Runs do not read this setting, so it never
  * blocks one. Pure.
  */
-export const onWrongClusterMode = ({ path, clusterMode = false, regions }: Compared): readonly string[] => {
+export const clusterModeMismatchWarning = ({
+  path,
+  clusterMode = false,
+  regions,
+}: ClusterModeCheck): readonly string[] => {
   const modes = regions
     .flatMap(({ published }) => valueIfAnswered(published) ?? [])
     .map(({ configuration }) => configuration !== undefined);
   if (modes.length === 0 || modes.includes(clusterMode)) return [];
-  const [has, remedy] = clusterMode
+  const [actual, remedy] = clusterMode
     ? ['cluster mode disabled', 'remove the setting']
     : ['cluster mode enabled', 'set it to true'];
-  return [`${path}.clusterMode: the cache has ${has}, so the sandbox simulates a different kind of cache: ${remedy}`];
+  return [
+    `${path}.clusterMode: the cache has ${actual}, so the sandbox simulates a different kind of cache: ${remedy}`,
+  ];
 };

@@ -1,13 +1,13 @@
 import type { Audience } from '../../functions/contract/advice.ts';
-import type { Obstacle } from '../../functions/contract/journal.ts';
+import type { FailoverBlocker } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { sectionOf } from '../../functions/problems/problem.ts';
-import { onDenial } from '../../functions/shared/denial.ts';
-import { whereToRead } from '../audience.ts';
+import { getRunbookHeading } from '../../functions/problems/problem.ts';
+import { denialLines } from '../../functions/shared/denial.ts';
+import { runbookReference } from '../format-advice.ts';
 import { type Line, timeText } from '../text.ts';
 
 /** The fields shared by every entry in `gdf ready --output json`, so that scripts can handle all kinds the same way. */
-export interface LastCheck<Found = Obstacle> {
+export interface LastCheck<Found = FailoverBlocker> {
   readonly datastore: string;
   readonly region: Region;
   /** Absent if the Region has not run a check yet or its journal could not be read. */
@@ -53,22 +53,25 @@ export const rowLines = (
   ...findings.flatMap((finding): readonly Line[] => [
     { text: `  ${finding.text}`, style: finding.isBlocking ? 'bad' : 'warn' },
     ...finding.hints.map((hint) => `    ${hint}`),
-    { text: `    ${whereToRead(config, finding.section)}`, style: 'dim' },
+    { text: `    ${runbookReference(config, finding.section)}`, style: 'dim' },
   ]),
 ];
 
 export const conclusionLine = ({ state, text }: Conclusion): Line => ({ text, style: styles[state] });
 
 /** Builds the heading of a row whose last check is recent. */
-export const checked = (instant: string, isClean: boolean): Conclusion => ({
+export const checkedHeading = (instant: string, isClean: boolean): Conclusion => ({
   state: isClean ? 'ready' : 'seeBelow',
   text: `${isClean ? 'all checks passed' : 'checked'} at ${timeText(instant, Date.now())}`,
 });
 
 /** Builds a finding from a problem that `Reconcile` or `Restart` detected and its description. Pure. */
-export const findingOf = ({ reason, detail, isBlocking }: LastCheck['findings'][number], text: string): Finding => ({
+export const toDisplayedFinding = (
+  { reason, detail, isBlocking }: LastCheck['findings'][number],
+  text: string,
+): Finding => ({
   text,
   isBlocking,
-  hints: onDenial([detail]),
-  section: sectionOf(reason),
+  hints: denialLines([detail]),
+  section: getRunbookHeading(reason),
 });

@@ -1,20 +1,20 @@
 import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwatch';
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import type { ReconcileRequest } from '../../functions/contract/between-regions.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Channel } from '../../functions/contract/names.ts';
-import { PagingTest, testAlarmOf } from '../../functions/contract/paging-test.ts';
+import { getTestAlarmName, PagingTest } from '../../functions/contract/paging-test.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { counted } from '../../report/format.ts';
-import { whereToRead } from '../audience.ts';
-import { errorText, explain } from '../failure.ts';
+import { errorText, explainFailure } from '../failure.ts';
+import { runbookReference } from '../format-advice.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { columns, type Line, type Piece } from '../text.ts';
 
 /** The test result for one notification path: a topic for the functions' pages, or CloudWatch alarms to all topics. */
-export interface Tested {
+export interface PagingTestResult {
   readonly region: Region;
   /** `functions` means that none of the functions' topics was tried. */
   readonly way: Channel | 'functions' | 'alarms';
@@ -33,12 +33,12 @@ export const testPaging = async (connection: Connection, by: string | undefined)
   );
   const all = (await Promise.all(tests)).flat();
   if (connection.output === 'json') terminal.printData(all);
-  else terminal.print(...testedLines(all, session));
+  else terminal.print(...formatPagingTest(all, session));
   return areAllSent(all) ? 0 : 1;
 };
 
-const areAllSent = (all: readonly Tested[]): boolean =>
-  all.every((each) => each.failure === undefined && !isUnheard(each, all));
+const areAllSent = (all: readonly PagingTestResult[]): boolean =>
+  all.every((each) => each.failure === undefined && !hasNoRecipients(each, all));
 
 interface Sender {
   readonly region: Region;
@@ -49,15 +49,15 @@ interface Sender {
  * `Reconcile` sends the page, because only the function's own role can reveal whether a policy or KMS key blocks its
  * pages.
  */
-const sendPage = async (session: Session, { region, by }: Sender): Promise<readonly Tested[]> => {
+const sendPage = async (session: Session, { region, by }: Sender): Promise<readonly PagingTestResult[]> => {
   const command = new InvokeCommand({
-    FunctionName: namesIn(session.config).reconcile,
+    FunctionName: deploymentNames(session.config).reconcile,
     Payload: JSON.stringify({ about: 'paging', by } satisfies ReconcileRequest),
   });
   try {
     const { Payload } = await session.connect(LambdaClient, region).send(command);
-    const answer = PagingTest.safeParse(parseJson(Payload?.transformToString())).data;
-    if (answer) return answer.topics.map(({ channel, ...result }) => ({ region, way: channel, ...result }));
+    const response = PagingTest.safeParse(parseJson(Payload?.transformToString())).data;
+    if (response) return response.topics.map(({ channel, ...result }) => ({ region, way: channel, ...result }));
     return [
       {
         region,
@@ -66,15 +66,15 @@ const sendPage = async (session: Session, { region, by }: Sender): Promise<reado
       },
     ];
   } catch (error) {
-    return [{ region, way: 'functions', failure: explain(errorText(error), session.place(region)) }];
+    return [{ region, way: 'functions', failure: explainFailure(errorText(error), session.place(region)) }];
   }
 };
 
 /** CloudWatch resets the forced state at its next evaluation and sends the `OK` notification. */
-const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<readonly Tested[]> => {
+const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<readonly PagingTestResult[]> => {
   const StateReason = `TEST by ${by ?? 'an operator'} with gdf ready --page. No action is required. This alarm clears automatically.`;
   const command = new SetAlarmStateCommand({
-    AlarmName: testAlarmOf(session.config),
+    AlarmName: getTestAlarmName(session.config),
     StateValue: 'ALARM',
     StateReason,
   });
@@ -82,15 +82,15 @@ const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<rea
     await session.connect(CloudWatchClient, region).send(command);
     return [{ region, way: 'alarms' }];
   } catch (error) {
-    return [{ region, way: 'alarms', failure: explain(errorText(error), session.place(region)) }];
+    return [{ region, way: 'alarms', failure: explainFailure(errorText(error), session.place(region)) }];
   }
 };
 
 /** The plain text topic always exists. It does not need subscribers if another topic in its Region has some. */
-const isUnheard = ({ region, way, subscriptions }: Tested, all: readonly Tested[]): boolean =>
+const hasNoRecipients = ({ region, way, subscriptions }: PagingTestResult, all: readonly PagingTestResult[]): boolean =>
   subscriptions === 0 && (way !== 'plain' || !all.some((other) => other.region === region && other.subscriptions));
 
-const labels: Readonly<Record<Tested['way'], string>> = {
+const labels: Readonly<Record<PagingTestResult['way'], string>> = {
   plain: 'plain text page',
   pager: 'page to the pager',
   chat: 'page to chat',
@@ -99,12 +99,15 @@ const labels: Readonly<Record<Tested['way'], string>> = {
 };
 
 /** Describes what was sent and what the user must verify. Pure. */
-export const testedLines = (all: readonly Tested[], { config }: Pick<Session, 'config'>): readonly Line[] => [
-  ...columns(all.map((each) => [each.region, labels[each.way], resultOf(each, all)])),
+export const formatPagingTest = (
+  all: readonly PagingTestResult[],
+  { config }: Pick<Session, 'config'>,
+): readonly Line[] => [
+  ...columns(all.map((each) => [each.region, labels[each.way], resultCell(each, all)])),
   '',
-  `gdf cannot verify delivery. Check that each subscriber received two messages from each Region: the TEST page and the ${testAlarmOf(config)} alarm.`,
+  `gdf cannot verify delivery. Check that each subscriber received two messages from each Region: the TEST page and the ${getTestAlarmName(config)} alarm.`,
   ...(all.some(({ way }) => way === 'pager') ? pagerLines(config) : []),
-  { text: `If one is missing: ${whereToRead(config, 'Test the pages')}`, style: 'dim' },
+  { text: `If one is missing: ${runbookReference(config, 'Test the pages')}`, style: 'dim' },
   '',
   areAllSent(all)
     ? { text: 'All test messages were sent.', style: 'good' }
@@ -120,15 +123,15 @@ const pagerLines = ({ fewerWakes }: Session['config']): readonly string[] => [
   'Resolve the TEST incident in the pager manually. The alarm resolves automatically.',
 ];
 
-const resultOf = (tested: Tested, all: readonly Tested[]): Piece => {
-  const { way, failure, subscriptions: count } = tested;
+const resultCell = (result: PagingTestResult, all: readonly PagingTestResult[]): Piece => {
+  const { way, failure, subscriptions: count } = result;
   if (failure !== undefined) return { text: `failed: ${failure}`, style: 'bad' };
   if (way === 'alarms') return { text: 'triggered', style: 'good' };
   if (count === undefined) return { text: 'sent; could not read subscriptions', style: 'warn' };
   if (count === 0)
     return {
       text: 'no recipients: there are no confirmed subscriptions',
-      style: isUnheard(tested, all) ? 'bad' : 'dim',
+      style: hasNoRecipients(result, all) ? 'bad' : 'dim',
     };
   return { text: `sent to ${counted(count, 'subscription')}`, style: 'good' };
 };

@@ -3,44 +3,47 @@ import { resolve } from 'node:path';
 import { protectedCaches } from '../../functions/contract/protected-caches.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Connect } from '../../report/aws/connect.ts';
-import { dnsFailureOf, knownOf } from '../../report/compose/known.ts';
+import { extractRunFacts, getDnsFailure } from '../../report/compose/run-facts.ts';
 import { UnknownRun } from '../../report/find-run.ts';
-import { reportOf } from '../../report/main.ts';
+import { buildReport } from '../../report/main.ts';
 import { readSource } from '../../report/read-source.ts';
 import type { Source } from '../../report/source.ts';
 import { readDnsTarget } from '../aws/dns-target.ts';
-import { playedAt, sandboxAddress } from '../aws/sandbox.ts';
-import { subjectNamed } from '../datastores.ts';
-import { asked } from '../failure.ts';
+import { fetchSimulatedSetup, sandboxAddress } from '../aws/sandbox.ts';
+import { resolveSubject } from '../datastores.ts';
+import { callOrExplain } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
-interface Wanted extends Connection {
+interface ReportOptions extends Connection {
   readonly run?: string | undefined;
   readonly to?: string | undefined;
 }
 
 /** Writes a run's report to a single HTML file, or prints its data. Returns the exit status. */
-export const writeReport = async ({ run, to, ...connection }: Wanted, typed: string | undefined): Promise<number> => {
+export const writeReport = async (
+  { run, to, ...connection }: ReportOptions,
+  requestedName: string | undefined,
+): Promise<number> => {
   const session = await openSession(connection);
-  const { name: datastore, regions } = subjectNamed(session.config, typed);
+  const { name: datastore, regions } = resolveSubject(session.config, requestedName);
   const ecsServices = protectedCaches(session.config).find(([name]) => name === datastore)?.[1].ecsServices;
-  const subject = { connect: connectInTime(session), deployment: session.config, datastore, regions, ecsServices };
-  const wanted = { ...(run !== undefined && { run }), now: Date.now() };
+  const subject = { connect: connectWithTimeout(session), deployment: session.config, datastore, regions, ecsServices };
+  const query = { ...(run !== undefined && { run }), now: Date.now() };
   const { dns = 'none' } = session.config.datastores[datastore] ?? {};
   // Route 53 goes down with us-east-1, so start this read early to keep the two timeouts from adding up.
   const target = dns === 'none' ? undefined : readDnsTarget(session, dns);
-  const source = await asked(session.place(regions.join(', ')), () =>
-    readSource(subject, wanted).catch((cause: unknown) => {
+  const source = await callOrExplain(session.place(regions.join(', ')), () =>
+    readSource(subject, query).catch((cause: unknown) => {
       if (!(cause instanceof UnknownRun)) throw cause;
       throw new UsageError(`${cause.message}. To list the runs: ${gdf} history${session.flags}`, { cause });
     }),
   );
-  const { html, json } = reportOf({
+  const { html, json } = buildReport({
     ...(await withDnsTarget(source, target)),
-    endpoint: await sandboxBehind(connection),
+    endpoint: await detectSandbox(connection),
   });
   if (connection.output === 'json') {
     terminal.printData(json);
@@ -67,7 +70,7 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
  * `Reconcile` retries a DNS update that the run could not make. Only the DNS record itself shows whether it succeeded.
  */
 const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTarget> | undefined): Promise<Source> => {
-  if (!target || !dnsFailureOf(knownOf(source.run))) return source;
+  if (!target || !getDnsFailure(extractRunFacts(source.run))) return source;
   const read = await target;
   if (read.outcome === 'answered') return { ...source, dnsTarget: read.value };
   return {
@@ -80,27 +83,27 @@ const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTa
  * Returns the sandbox address if `--sandbox` or `AWS_ENDPOINT_URL` points to a sandbox. Any other custom endpoint could
  * be real AWS.
  */
-const sandboxBehind = async ({ sandbox, port }: Connection): Promise<string | undefined> => {
+const detectSandbox = async ({ sandbox, port }: Connection): Promise<string | undefined> => {
   if (sandbox) return sandboxAddress(port);
   const { AWS_ENDPOINT_URL: url = '' } = process.env;
   if (!/^http:\/\/(127\.0\.0\.1|localhost):/.test(url)) return undefined;
   const { origin } = new URL(url);
-  return (await playedAt(origin).catch(() => undefined)) && origin;
+  return (await fetchSimulatedSetup(origin).catch(() => undefined)) && origin;
 };
 
 /**
  * Creates clients whose calls fail after `--timeout`. Otherwise, the SDK would try a failed Region three times for each
  * part of a report.
  */
-const connectInTime =
-  ({ connect, inTime }: Session): Connect =>
+const connectWithTimeout =
+  ({ connect, withTimeout }: Session): Connect =>
   (Client, region) => {
     const client = connect(Client, region);
     const sendNow = Object(client).send.bind(client);
     const send = async (command: unknown) => {
       const sent = sendNow(command);
-      const ended = attempt(() => Promise.allSettled([sent]));
-      if ((await inTime(region, ended)).outcome === 'answered') return sent;
+      const settled = attempt(() => Promise.allSettled([sent]));
+      if ((await withTimeout(region, settled)).outcome === 'answered') return sent;
       throw Object.assign(new Error(`${region} did not respond`), { name: 'TimeoutError' });
     };
     return Object.assign(client, { send });

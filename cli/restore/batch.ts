@@ -2,10 +2,10 @@ import { type Advice, gdf } from '../../functions/contract/advice.ts';
 import type { Page } from '../../functions/contract/page.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { RestoreReport } from '../../functions/contract/restore.ts';
-import { optionsOf } from '../../functions/paging/pages/gdf-command.ts';
-import type { Offer } from '../move/move.ts';
-import type { Moving } from '../move/steps.ts';
-import type { RunOptions } from '../runs/rehearse-then-run.ts';
+import { toGdfArguments } from '../../functions/paging/pages/gdf-command.ts';
+import type { SuggestedCommand } from '../move/move.ts';
+import type { MoveContext } from '../move/steps.ts';
+import type { RunOptions } from '../runs/dry-run-then-run.ts';
 import type { Request } from '../runs/run-workflow.ts';
 
 /** A single `gdf restore` command that acts on several caches. */
@@ -16,13 +16,13 @@ export interface Batch extends RunOptions {
   readonly fresh?: true | undefined;
 }
 
-export type Mode = 'restore' | 'keepClients' | 'existing' | 'test' | 'fresh';
+export type BatchMode = 'restore' | 'keepClients' | 'existing' | 'test' | 'fresh';
 
-export const modeOf = ({ fresh, request }: Batch): Mode =>
+export const getBatchMode = ({ fresh, request }: Batch): BatchMode =>
   fresh ? 'fresh' : ((['test', 'existing', 'keepClients'] as const).find((flag) => request[flag]) ?? 'restore');
 
 /** A cache's row in the table. It contains the plan at first and the result later. */
-export interface Row {
+export interface BatchRow {
   readonly name: string;
   /**
    * `running` means that gdf follows an earlier run, `unchanged` that no run is needed, and `skipped` that the cache
@@ -44,20 +44,20 @@ export interface Row {
   readonly movedAt?: string;
   readonly page?: Page | undefined;
   readonly notes?: readonly Advice[] | undefined;
-  readonly offers?: readonly Offer[] | undefined;
+  readonly offers?: readonly SuggestedCommand[] | undefined;
   /** Clients will move to the target cluster only after a run with `--existing`. */
   readonly awaitsClients?: boolean;
   /** The target cluster was created without data. */
   readonly isEmpty?: boolean | undefined;
-  readonly runs?: Moving['runs'];
+  readonly runs?: MoveContext['runs'];
   /** Executes the plan. Throws `UsageError`. */
-  readonly run?: (progress: Progress) => Promise<Row>;
+  readonly run?: (progress: BatchProgress) => Promise<BatchRow>;
 }
 
 /** A cache's progress, which determines what the user must do after Ctrl-C. */
 export type Phase = 'waiting' | 'starting' | 'backingUp' | 'restoring' | 'movingClients' | 'ended';
 
-export interface Progress {
+export interface BatchProgress {
   readonly enter: (phase: Phase) => void;
   readonly say: (text: string) => void;
 }
@@ -65,20 +65,20 @@ export interface Progress {
 /** Step Functions allows 20 history reads per second. */
 export const pollMs = 2000;
 
-export const skipped = (name: string, why: string, more: Partial<Row> = {}): Row => ({
-  ...more,
+export const skippedRow = (name: string, reason: string, extra: Partial<BatchRow> = {}): BatchRow => ({
+  ...extra,
   name,
   outcome: 'skipped',
   ok: false,
-  summary: `skipped: ${why}`,
+  summary: `skipped: ${reason}`,
 });
 
 /** Builds a `gdf restore` command for these caches, or for all caches if `names` is empty. */
 export const restoreCommand = (names: readonly string[], options: Request): Advice =>
-  gdf(['restore', ...names, ...optionsOf({ all: names.length === 0, ...options })].join(' '));
+  gdf(['restore', ...names, ...toGdfArguments({ all: names.length === 0, ...options })].join(' '));
 
 /** Rebuilds a batch's command without `--dry-run` and `--yes`. */
-export const sameCommand = ({ names, fresh, region, request: { requestedBy: by, ...request } }: Batch): Advice =>
+export const repeatBatchCommand = ({ names, fresh, region, request: { requestedBy: by, ...request } }: Batch): Advice =>
   restoreCommand(names, { fresh, ...request, region, by });
 
-export const namesOf = (rows: readonly Pick<Row, 'name'>[]): readonly string[] => rows.map(({ name }) => name);
+export const rowNames = (rows: readonly Pick<BatchRow, 'name'>[]): readonly string[] => rows.map(({ name }) => name);

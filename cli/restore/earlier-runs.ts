@@ -1,6 +1,6 @@
 import { DescribeExecutionCommand, ListExecutionsCommand } from '@aws-sdk/client-sfn';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -9,20 +9,20 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { byRegion } from '../../functions/state/io/by-region.ts';
-import { askInTime } from '../aws/reach-aws.ts';
-import { machineArn, statesIn } from '../runs/start-run.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import { machineArn, stepFunctionsClient } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
-import type { Row } from './batch.ts';
+import type { BatchRow } from './batch.ts';
 
 /**
  * Adds the notes from the earlier run, such as missing keys, to each cache that has already been restored. If that run
  * finished after Ctrl-C, the user has not seen them. Never rejects.
  */
-export const withEarlierReports = async (session: Session, rows: readonly Row[]): Promise<readonly Row[]> => {
+export const withEarlierReports = async (session: Session, rows: readonly BatchRow[]): Promise<readonly BatchRow[]> => {
   const moves = rows.flatMap(({ region, movedAt }) => (region && movedAt ? { region, at: Date.parse(movedAt) } : []));
   const since = Math.min(...moves.map(({ at }) => at)) - minuteMs;
   const reports = await byRegion([...new Set(moves.map(({ region }) => region))], (region) =>
-    askInTime(session, region, () => readReports(session, { region, since })),
+    callWithTimeout(session, region, () => readReports(session, { region, since })),
   );
   return rows.map((row) => {
     const { name, region, id, movedAt, notes = [] } = row;
@@ -42,7 +42,7 @@ const readReports = async (
   session: Session,
   { region, since }: { readonly region: Region; readonly since: number },
 ): Promise<readonly RestoreReport[]> => {
-  const client = statesIn(session, region);
+  const client = stepFunctionsClient(session, region);
   const stateMachineArn = machineArn(session, { region, machine: names.restore });
   const { executions = [] } = await client.send(
     new ListExecutionsCommand({ stateMachineArn, statusFilter: 'SUCCEEDED', maxResults: 1000 }),
@@ -52,5 +52,5 @@ const readReports = async (
       .filter(({ name = '', stopDate }) => !isGdfDryRun(name) && Number(stopDate) >= since)
       .map(({ executionArn }) => client.send(new DescribeExecutionCommand({ executionArn }))),
   );
-  return described.flatMap(({ output }) => knownParts(RestoreReport, parseJson(output)) ?? []);
+  return described.flatMap(({ output }) => parseKnownParts(RestoreReport, parseJson(output)) ?? []);
 };

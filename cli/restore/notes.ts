@@ -1,50 +1,50 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Advice, advice, gdf, partsOf } from '../../functions/contract/advice.ts';
+import { type Advice, advice, adviceParts, gdf } from '../../functions/contract/advice.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
-import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
-import { type Reader, typedIn } from '../audience.ts';
-import type { Offer } from '../move/move.ts';
-import { capital } from '../options.ts';
+import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
+import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
+import type { SuggestedCommand } from '../move/move.ts';
+import { capitaliseFirst } from '../options.ts';
 import type { Session } from '../session.ts';
 import { indented, type Line } from '../text.ts';
-import { type Batch, namesOf, type Row, restoreCommand } from './batch.ts';
+import { type Batch, type BatchRow, restoreCommand, rowNames } from './batch.ts';
 
 /**
  * The notes below the table. They include everything that the single-cache command would print, but without duplicates.
  * Every function in this file is pure.
  */
 
-export type Audience = Reader & Pick<Session, 'config'>;
+export type BatchPrintOptions = PrintOptions & Pick<Session, 'config'>;
 
 /**
  * Prints each note once, under the names of the caches that it applies to. Notes for caches with a problem come last.
  */
-export const noteLines = (session: Audience, rows: readonly Row[]): readonly Line[] =>
+export const batchNoteLines = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly Line[] =>
   [rows.filter(({ ok }) => ok), rows.filter(({ ok }) => !ok)].flatMap((part) => {
     const notes = part.flatMap((row) =>
-      notesOf(session, row).map((note) => ({
+      listRowNotes(session, row).map((note) => ({
         name: row.name,
-        text: typedIn(session, note),
-        general: inGeneral(session, row, note),
+        text: formatForTerminal(session, note),
+        general: generaliseNote(session, row, note),
       })),
     );
-    const merged = [...Map.groupBy(notes, ({ general }) => general)].map(([general, same]) => {
-      const [only = general, other] = new Set(same.map(({ text }) => text));
-      return { names: [...new Set(namesOf(same))], text: other === undefined ? only : general };
+    const merged = [...Map.groupBy(notes, ({ general }) => general)].map(([general, group]) => {
+      const [only = general, other] = new Set(group.map(({ text }) => text));
+      return { names: [...new Set(rowNames(group))], text: other === undefined ? only : general };
     });
     const widestFirst = merged.toSorted((a, b) => b.names.length - a.names.length);
-    return [...Map.groupBy(widestFirst, ({ names }) => names.join(', '))].flatMap(([names, those]): Line[] => [
+    return [...Map.groupBy(widestFirst, ({ names }) => names.join(', '))].flatMap(([names, group]): Line[] => [
       '',
       { text: `${names}:`, style: 'strong' },
-      ...those.map(({ text }) => indented(text)),
+      ...group.map(({ text }) => indented(text)),
     ]);
   });
 
 /** Returns a cache's notes, except those that only repeat its row. */
-export const notesOf = (
-  session: Audience,
-  { page, notes = [], outcome, ok, awaitsClients }: Row,
+export const listRowNotes = (
+  session: BatchPrintOptions,
+  { page, notes = [], outcome, ok, awaitsClients }: BatchRow,
 ): readonly Advice[] => {
   const { line, denial = [], todo, facts = [], details = [] } = page ? composePage(page, session.config) : {};
   // For these outcomes, the batch prints its own next step, unless clients are down in the meantime.
@@ -53,7 +53,7 @@ export const notesOf = (
   return [line, ...denial, isCovered ? undefined : todo, ...facts, ...details, ...notes]
     .concat(!ok && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
     .filter((note) => note !== undefined)
-    .filter((note) => !routine.some((pattern) => pattern.test(typedIn(session, note))));
+    .filter((note) => !routineNotePatterns.some((pattern) => pattern.test(formatForTerminal(session, note))));
 };
 
 /**
@@ -61,7 +61,7 @@ export const notesOf = (
  * listed here and all others are shown, so a change in wording can add a line but never hide a warning. Where a
  * pattern has two wordings, the second is that of 0.5.0.
  */
-const routine: readonly RegExp[] = [
+const routineNotePatterns: readonly RegExp[] = [
   /^The backup \S+ (contains data as of|has the data of) [^.]+\.$/,
   /^(All later writes are missing|It lacks all later writes)\. Keys that were deleted later come back(, so \w+ jobs run again)?\.$/,
   /^The backup has \d+ keys, (none of which have a TTL|of which none expires)\.$/,
@@ -95,65 +95,69 @@ const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
 ];
 
 /** Rewords a note so that it can apply to other caches too. Notes that contain a command keep their names. */
-const inGeneral = (session: Audience, { name, id, sourceId, outcome, ok }: Row, note: Advice): string => {
-  const text = typedIn(session, note);
-  const [, forAll] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
-  if (forAll) return typedIn(session, forAll);
-  if (!ok || partsOf(note).some((part) => typeof part === 'object' && part.kind !== 'runbook')) return text;
+const generaliseNote = (
+  session: BatchPrintOptions,
+  { name, id, sourceId, outcome, ok }: BatchRow,
+  note: Advice,
+): string => {
+  const text = formatForTerminal(session, note);
+  const [, generic] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
+  if (generic) return formatForTerminal(session, generic);
+  if (!ok || adviceParts(note).some((part) => typeof part === 'object' && part.kind !== 'runbook')) return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};
-  const words = new Map([
+  const replacements = new Map([
     [sourceId, outcome === 'planned' ? 'the cluster in use' : 'the old cluster'],
     [id, 'the target cluster'],
     [dns === 'none' ? undefined : dns.record, 'the DNS record'],
   ]);
-  return text.replace(/(?:[Tt]he DNS record )?(\w[\w.-]*\w)/g, (whole, word: string, at: number) => {
-    const general = words.get(word);
-    return general && at === 0 ? capital(general) : (general ?? whole);
+  return text.replace(/(?:[Tt]he DNS record )?(\w[\w.-]*\w)/g, (whole, word: string, offset: number) => {
+    const general = replacements.get(word);
+    return general && offset === 0 ? capitaliseFirst(general) : (general ?? whole);
   });
 };
 
 /** Collects the commands suggested by the caches' pages and moves. */
-export const offersOf = (session: Audience, rows: readonly Row[]): readonly Offer[] =>
+export const listRowOffers = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly SuggestedCommand[] =>
   rows.flatMap((row) => {
     const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
     return [
       ...requests.map((request) => [request.why, sharedCommand(request, rows)] as const),
       ...commands.map((each) => [each.why, each.gdf || each.command] as const),
       ...(row.offers ?? []),
-    ].map(([why, command]): Offer => [inGeneral(session, row, why), command]);
+    ].map(([heading, command]): SuggestedCommand => [generaliseNote(session, row, heading), command]);
   });
 
 /** During a network partition, every page suggests `--keep-clients`. This merges those suggestions into one command. */
-const sharedCommand = (request: PageRequest, rows: readonly Row[]): Advice => {
+const sharedCommand = (request: PageRequest, rows: readonly BatchRow[]): Advice => {
   const { region } = request;
   const isShared = ({ input, purpose, ...each }: PageRequest): boolean =>
     each.region === region && !purpose && isDeepStrictEqual(input, { cache: input.cache, keepClients: true });
-  const those = rows.filter(({ page }) => page?.requests?.some(isShared));
-  return isShared(request) ? restoreCommand(namesOf(those), { region, keepClients: true }) : commandOf(request);
+  const group = rows.filter(({ page }) => page?.requests?.some(isShared));
+  return isShared(request) ? restoreCommand(rowNames(group), { region, keepClients: true }) : toGdfCommand(request);
 };
 
 /** Suggests the commands that move clients to clusters that were created without a cutover. */
-export const cutoverOffers = ({ all, fresh }: Batch, rows: readonly Row[]): readonly Offer[] => {
-  const why = fresh
+export const cutoverOffers = ({ all, fresh }: Batch, rows: readonly BatchRow[]): readonly SuggestedCommand[] => {
+  const heading = fresh
     ? 'If your writers have remained stopped, move the clients after the restores finish'
     : 'To move the clients, if losing the writes since the backups is acceptable';
   const groups = Map.groupBy(rows, ({ region, isEmpty = false }) => `${region} ${isEmpty}`);
-  return [...groups.values()].map((those) => {
-    const { region, isEmpty } = { ...those[0] };
+  return [...groups.values()].map((group) => {
+    const { region, isEmpty } = { ...group[0] };
     // `--all` skips a cache that has recovered in the meantime. However, `--accept` must apply only to the empty
     // clusters.
     const isAll = all && !fresh && !isEmpty && groups.size === 1;
     return [
-      isEmpty ? 'To move the clients to the empty clusters, if losing all keys is acceptable' : why,
-      restoreCommand(isAll ? [] : namesOf(those), { existing: true, accept: isEmpty, region }),
+      isEmpty ? 'To move the clients to the empty clusters, if losing all keys is acceptable' : heading,
+      restoreCommand(isAll ? [] : rowNames(group), { existing: true, accept: isEmpty, region }),
     ];
   });
 };
 
 /** Commands with the same purpose share a heading. */
-export const offerLines = (session: Reader, offers: readonly Offer[]): readonly Line[] =>
-  [...Map.groupBy(offers, ([why]) => why)].flatMap(([why, those]) => [
+export const offerLines = (session: PrintOptions, offers: readonly SuggestedCommand[]): readonly Line[] =>
+  [...Map.groupBy(offers, ([heading]) => heading)].flatMap(([heading, group]) => [
     '',
-    `${why}:`,
-    ...new Set(those.map(([, command]) => `  ${typedIn(session, command)}`)),
+    `${heading}:`,
+    ...new Set(group.map(([, command]) => `  ${formatForTerminal(session, command)}`)),
   ]);

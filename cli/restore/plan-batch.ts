@@ -1,18 +1,18 @@
 import { readRuns } from '../../functions/backups/io/runs.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
-import { durationOf, minuteMs } from '../../functions/shared/time.ts';
-import { readCache, restoresOf, unreadAmong } from '../caches/read-cache.ts';
-import { refusalsIn } from '../caches/read-caches.ts';
-import { warnIfOtherIsDeployed } from '../deployed.ts';
-import { paced, pause } from '../in-turns.ts';
+import { formatDuration, minuteMs } from '../../functions/shared/time.ts';
+import { createRestoreLister, listUnreadRegions, readCache } from '../caches/read-cache.ts';
+import { describeRejectedReads } from '../caches/read-caches.ts';
+import { mapPaced, pause } from '../concurrency.ts';
+import { warnOnConfigDrift } from '../deployed.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Batch, type Row, skipped } from './batch.ts';
+import { type Batch, type BatchRow, skippedRow } from './batch.ts';
 import { withEarlierReports } from './earlier-runs.ts';
 import { planMove } from './move-row.ts';
 import { planRestore, planToFollow } from './restore-row.ts';
-import { type Candidate, select } from './select.ts';
+import { type Candidate, selectForBatch } from './select.ts';
 
 export type NamedCache = readonly [name: string, cache: BackedUpCache];
 
@@ -26,27 +26,27 @@ export const planBatch = async (
   session: Session,
   batch: Batch,
   caches: readonly NamedCache[],
-): Promise<readonly Row[]> => {
+): Promise<readonly BatchRow[]> => {
   const items = (await readCandidates(session, caches)).flatMap((candidate) => {
-    const selection = select(batch, candidate);
+    const selection = selectForBatch(batch, candidate);
     return selection === 'omit' ? [] : { candidate, selection };
   });
   if (items.some(({ selection }) => selection === 'dryRun'))
     terminal.say('Performing dry runs, which do not change anything:');
-  const rows = await paced(session, { items, ms: 200 }, async ({ candidate, selection }) => {
+  const rows = await mapPaced(session, { items, ms: 200 }, async ({ candidate, selection }) => {
     if (selection === 'dryRun') return dryRun(session, batch, candidate);
     return 'follow' in selection ? planToFollow(session, selection.follow) : selection;
   });
   const regions = new Set(rows.flatMap(({ region, runs }) => (runs?.dryRun && region ? region : [])));
-  await Promise.all([...regions].map((region) => warnIfOtherIsDeployed(session, region)));
+  await Promise.all([...regions].map((region) => warnOnConfigDrift(session, region)));
   return withEarlierReports(session, rows);
 };
 
 const readCandidates = async (session: Session, caches: readonly NamedCache[]): Promise<readonly Candidate[]> => {
-  const restores = restoresOf(session);
-  const all = await paced(session, { items: caches, ms: 100 }, (named) => readCache(session, named, restores));
-  terminal.say(...refusalsIn(session, all));
-  for (const region of new Set(all.flatMap(({ regions }) => unreadAmong(regions))))
+  const restores = createRestoreLister(session);
+  const all = await mapPaced(session, { items: caches, ms: 100 }, (entry) => readCache(session, entry, restores));
+  terminal.say(...describeRejectedReads(session, all));
+  for (const region of new Set(all.flatMap(({ regions }) => listUnreadRegions(regions))))
     terminal.say({ text: `Some data in ${region} could not be read.`, style: 'warn' });
   return Promise.all(
     all.map(async (reading) => {
@@ -56,15 +56,17 @@ const readCandidates = async (session: Session, caches: readonly NamedCache[]): 
   );
 };
 
-const dryRun = async (session: Session, batch: Batch, candidate: Candidate): Promise<Row> => {
+const dryRun = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
   const { name } = candidate.reading;
   try {
     return await Promise.race([
       batch.fresh ? planMove(session, batch, candidate.reading) : planRestore(session, batch, candidate),
-      pause(session, maxDryRunMs).then(() => skipped(name, `the dry run took more than ${durationOf(maxDryRunMs)}`)),
+      pause(session, maxDryRunMs).then(() =>
+        skippedRow(name, `the dry run took more than ${formatDuration(maxDryRunMs)}`),
+      ),
     ]);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return skipped(name, 'it cannot start', { notes: [`Cause: ${error.message}`] });
+    return skippedRow(name, 'it cannot start', { notes: [`Cause: ${error.message}`] });
   }
 };

@@ -1,19 +1,25 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { names as machines } from '../../functions/contract/names.ts';
-import { theCache } from '../datastores.ts';
-import { known } from '../nearest.ts';
-import { checkRequest, flagOf } from '../runs/check-request.ts';
-import { dialogueHere } from '../runs/dialogue.ts';
-import { checkOptions } from '../runs/restore-cache.ts';
+import { resolveCache } from '../datastores.ts';
+import { requireOneOf } from '../require-one-of.ts';
+import { checkRequest, toOptionName } from '../runs/check-request.ts';
+import { createPrompter } from '../runs/prompts.ts';
+import { checkRestoreOptions } from '../runs/restore-cache.ts';
 import { openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Batch, type Row, sameCommand } from './batch.ts';
-import { batchData, batchLines, changeOf, verdictOfPlans, verdictOfResults } from './batch-lines.ts';
+import { type Batch, type BatchRow, repeatBatchCommand } from './batch.ts';
+import {
+  batchData,
+  batchLines,
+  describeBatchChange,
+  summariseBatchPlans,
+  summariseBatchResults,
+} from './batch-lines.ts';
 import { offerLines } from './notes.ts';
 import { type NamedCache, planBatch } from './plan-batch.ts';
 import { runBatch } from './run-batch.ts';
-import { toSeeStatus } from './select.ts';
+import { cacheStatusOffer } from './select.ts';
 
 /**
  * Restores, moves or tests several caches with regular runs, after showing the dry runs and prompting once. No state is
@@ -24,56 +30,61 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
   const session = await openSession(batch);
   const isJson = session.output === 'json';
   const print = isJson ? terminal.say : terminal.print;
-  const linesOf = (rows: readonly Row[], title: 'DRY RUN' | 'RESULT') =>
+  const formatTable = (rows: readonly BatchRow[], title: 'DRY RUN' | 'RESULT') =>
     rows.length > 0 ? ['', ...batchLines(session, { batch, rows, title, now: Date.now() })] : [];
-  const conclude = (rows: readonly Row[], text: string): number => {
+  const printSummary = (rows: readonly BatchRow[], text: string): number => {
     const ok = rows.every((row) => row.ok);
     print(...(rows.length > 0 ? [''] : []), { text, style: ok ? 'strong' : 'warn' });
     if (isJson) terminal.printData(batchData(session, rows));
     return ok ? 0 : 1;
   };
 
-  const plans = await planBatch(session, batch, cachesOf(session.config, batch));
+  const plans = await planBatch(session, batch, resolveCaches(session.config, batch));
   const startsAny = plans.some(({ outcome }) => outcome === 'planned');
   if (batch.dryRun || !plans.some(({ run }) => run)) {
-    print(...linesOf(plans, 'DRY RUN'), ...offerLines(session, startsAny ? [['To start', sameCommand(batch)]] : []));
-    return conclude(plans, verdictOfPlans(batch, plans));
+    print(
+      ...formatTable(plans, 'DRY RUN'),
+      ...offerLines(session, startsAny ? [['To start', repeatBatchCommand(batch)]] : []),
+    );
+    return printSummary(plans, summariseBatchPlans(batch, plans));
   }
-  terminal.say(...linesOf(plans, 'DRY RUN'), '');
-  const { confirm } = dialogueHere(batch.yes || batch.request.test ? { yes: true } : {});
-  if (startsAny) await confirm(changeOf(batch, plans), 'all');
+  terminal.say(...formatTable(plans, 'DRY RUN'), '');
+  const { confirm } = createPrompter(batch.yes || batch.request.test ? { yes: true } : {});
+  if (startsAny) await confirm(describeBatchChange(batch, plans), 'all');
   const results = await runBatch(session, batch, plans);
-  print(...linesOf(results.map(withoutOldAdvice), 'RESULT'));
-  return conclude(results, verdictOfResults(batch, results));
+  print(...formatTable(results.map(withoutStaleAdvice), 'RESULT'));
+  return printSummary(results, summariseBatchResults(batch, results));
 };
 
 /**
  * Drops the advice for a cache that was skipped before the runs, which can take hours. By now, clients may be using the
  * cluster that was blocking it.
  */
-const withoutOldAdvice = (row: Row): Row =>
+const withoutStaleAdvice = (row: BatchRow): BatchRow =>
   row.outcome === 'skipped' && !row.awaitsClients
-    ? { ...row, page: undefined, notes: [], offers: [toSeeStatus(row)] }
+    ? { ...row, page: undefined, notes: [], offers: [cacheStatusOffer(row)] }
     : row;
 
 const checkBatch = (batch: Batch): void => {
   const { all, names, fresh, region, request } = batch;
   if (all && names.length > 0) throw new UsageError('specify either --all or cache names');
-  const single = ['backup', 'clusterId', 'nodeType'].find((member) => request[member] !== undefined);
-  if (single)
-    throw new UsageError(`${flagOf(single)} applies to a single cache: specify only that cache, or omit the option`);
+  const singleCacheOption = ['backup', 'clusterId', 'nodeType'].find((member) => request[member] !== undefined);
+  if (singleCacheOption)
+    throw new UsageError(
+      `${toOptionName(singleCacheOption)} applies to a single cache: specify only that cache, or omit the option`,
+    );
   // Without a Region, repeating the command would move every cache to its other cluster.
   if (fresh && region === undefined)
     throw new UsageError('--fresh moves several caches to one Region: specify it with --region');
-  checkOptions(batch);
+  checkRestoreOptions(batch);
 };
 
 /** Throws `UsageError` for an error in the command itself, which would affect every cache. */
-const cachesOf = (config: Config, { all, names, region, request }: Batch): readonly NamedCache[] => {
+const resolveCaches = (config: Config, { all, names, region, request }: Batch): readonly NamedCache[] => {
   const [first, ...others] = new Set(all ? Object.keys(config.backups ?? {}) : names);
-  const caches = [first, ...others].map((name) => theCache(config, name));
+  const caches = [first, ...others].map((name) => resolveCache(config, name));
   const regions = new Set(caches.flatMap(([, cache]) => Object.keys(cache.replicationGroups)));
-  if (region !== undefined) known('Region of these caches', region, [...regions]);
+  if (region !== undefined) requireOneOf('Region of these caches', region, [...regions]);
   checkRequest(machines.restore, { cache: first, ...request });
   return caches;
 };

@@ -1,36 +1,36 @@
 import * as z from 'zod';
 import { parameters } from '../../functions/aws/parameters.ts';
 import { backupPage } from '../../functions/backups/take/backup-page.ts';
-import { makerOf } from '../../functions/backups/take/backup-source.ts';
-import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { chooseBackupRegion } from '../../functions/backups/take/backup-source.ts';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import { BackupReport, BackupState, Progress } from '../../functions/contract/backup-run.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
 import { readParameters, regionInUse } from '../caches/read-cache.ts';
-import { theCache } from '../datastores.ts';
-import { pause } from '../in-turns.ts';
-import { known } from '../nearest.ts';
+import { pause } from '../concurrency.ts';
+import { resolveCache } from '../datastores.ts';
+import { requireOneOf } from '../require-one-of.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { conclude } from './rehearse-then-run.ts';
-import { type Ended, failedPage, runWorkflow, type Workflow } from './run-workflow.ts';
+import { printRunResult } from './dry-run-then-run.ts';
+import { type FinishedRun, failedPage, runWorkflow, type Workflow } from './run-workflow.ts';
 
-const Waiting = z.object({ snapshot: Progress.optional(), export: Progress.optional() });
+const BackupProgress = z.object({ snapshot: Progress.optional(), export: Progress.optional() });
 
 /** The workflow that backs up a cache. */
 export const backupWorkflow: Workflow = {
   machine: names.backup,
   detailOf: ({ kind, state, payload }) => {
-    const { snapshot, export: exported } = knownParts(Waiting, payload) ?? {};
+    const { snapshot, export: exported } = parseKnownParts(BackupProgress, payload) ?? {};
     return kind === 'entered' ? undefined : { TakeSnapshot: snapshot, ExportSnapshot: exported }[state]?.detail;
   },
-  resultOf: ({ end }) => (knownParts(BackupReport, end.output)?.outcome === 'complete' ? 'done' : 'failed'),
+  resultOf: ({ end }) => (parseKnownParts(BackupReport, end.output)?.outcome === 'complete' ? 'done' : 'failed'),
   verdictOf: ({ end }) => {
-    const report = knownParts(BackupReport, end.output);
+    const report = parseKnownParts(BackupReport, end.output);
     if (!report) return undefined;
     const { outcome, region, reason } = report;
     if (outcome === 'failed') return `The backup in ${region} failed.`;
@@ -38,7 +38,7 @@ export const backupWorkflow: Workflow = {
     return outcome === 'complete' ? `${reason}.` : `No backup was created in ${region}: ${reason}.`;
   },
   pageOf: async (session, run) => {
-    const report = knownParts(BackupReport, run.end.output);
+    const report = parseKnownParts(BackupReport, run.end.output);
     return report ? backupPage(report, run.arn) : failedPage(session, run, 'Backups');
   },
 };
@@ -46,27 +46,27 @@ export const backupWorkflow: Workflow = {
 /** Backs up a cache. Returns the exit status. */
 export const backUpCache = async (
   options: ChangeOptions & { readonly accept?: true | undefined },
-  typed: string | undefined,
+  cacheName: string | undefined,
 ): Promise<number> => {
   const session = await openSession(options);
-  const named = theCache(session.config, typed);
-  const [cache, { home, replicationGroups }] = named;
-  const maker = await readMaker(session, named);
-  const chosen = options.region ?? maker ?? home;
-  const region = known(`Region of ${cache}`, chosen, Object.keys(replicationGroups));
+  const selected = resolveCache(session.config, cacheName);
+  const [cache, { home, replicationGroups }] = selected;
+  const backupRegion = await readBackupRegion(session, selected);
+  const chosen = options.region ?? backupRegion ?? home;
+  const region = requireOneOf(`Region of ${cache}`, chosen, Object.keys(replicationGroups));
   const request = { cache, accept: options.accept };
-  if (maker !== undefined && maker !== region)
-    terminal.say({ text: `Backups of ${cache} are currently taken only in ${maker}.`, style: 'warn' });
+  if (backupRegion !== undefined && backupRegion !== region)
+    terminal.say({ text: `Backups of ${cache} are currently taken only in ${backupRegion}.`, style: 'warn' });
   if (options.dryRun) {
     if (session.output === 'json') terminal.printData({ region, request });
     else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ' and accept its size' : ''}.`);
     return 0;
   }
   const ended = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.say);
-  const report = knownParts(BackupReport, ended.output);
+  const report = parseKnownParts(BackupReport, ended.output);
   // Only a failed or suspect backup has a page.
   if (session.output === 'json' || !report || ['failed', 'doubtful'].includes(report.outcome))
-    return conclude(session, ended);
+    return printRunResult(session, ended);
   terminal.print(ended.verdict);
   return ended.result === 'done' ? 0 : 1;
 };
@@ -80,11 +80,11 @@ export const runBackup = async (
   session: Session,
   run: Parameters<typeof runWorkflow>[1],
   say: (text: string) => void,
-): Promise<Ended> => {
+): Promise<FinishedRun> => {
   const first = await runWorkflow(session, run);
-  const report = knownParts(BackupReport, first.output);
+  const report = parseKnownParts(BackupReport, first.output);
   if (report?.dataFrom === undefined) return first;
-  const { backup, manifest } = stateOf(first);
+  const { backup, manifest } = getBackupState(first);
   const startedAt = Date.parse(backup?.execution.startedAt ?? report.closedAt);
   if (Date.parse(report.dataFrom) >= startedAt && !(run.workflow.isFresh && manifest?.fromReplica)) return first;
   say(`Another run had already started ${report.backup}, so it may be missing the last writes. Taking a new backup.`);
@@ -96,24 +96,24 @@ export const runBackup = async (
 /** The maximum clock skew between Lambda and Step Functions. */
 const clockSkewMs = 1000;
 
-export const stateOf = ({ state }: Ended): Partial<BackupState> =>
-  knownParts(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
+export const getBackupState = ({ state }: FinishedRun): Partial<BackupState> =>
+  parseKnownParts(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
 
 /** Finds the Region that creates the backups. For a datastore's copy, this depends on the datastore's parameters. */
-const readMaker = async (
+const readBackupRegion = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],
 ): Promise<Region | undefined> => {
-  const behind = datastoreBehind(session.config, cache) ?? '';
-  const datastore = session.config.datastores[behind];
+  const datastoreName = findBackedUpDatastore(session.config, cache) ?? '';
+  const datastore = session.config.datastores[datastoreName];
   if (!datastore) return regionInUse(await readParameters(session, [name, cache]));
   const members = await Promise.all(
     Object.keys(datastore.replicationGroups).map(async (region) => {
-      const read = readPublishedIn({ parameters: parameters(session.world(region)) }, { region, name: behind });
-      return { region, published: await session.inTime(region, read) };
+      const read = readPublishedIn({ parameters: parameters(session.world(region)) }, { region, name: datastoreName });
+      return { region, published: await session.withTimeout(region, read) };
     }),
   );
   const primary = regionInUse(members);
   const silent = members.flatMap(({ region, published }) => (published.outcome === 'dark' ? region : []));
-  return primary && makerOf({ cache, datastore, primary, silent });
+  return primary && chooseBackupRegion({ cache, datastore, primary, silent });
 };

@@ -4,8 +4,8 @@ import { names } from '../../functions/contract/names.ts';
 import { FailoverRequest, guards } from '../../functions/contract/request.ts';
 import { RestoreRequest } from '../../functions/contract/restore.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
-import { principalOf } from '../../functions/state/principal.ts';
-import { known } from '../nearest.ts';
+import { parsePrincipal } from '../../functions/state/principal.ts';
+import { requireOneOf } from '../require-one-of.ts';
 import { UsageError } from '../usage-error.ts';
 
 const requests: Readonly<Record<string, z.ZodType>> = {
@@ -20,25 +20,25 @@ const requests: Readonly<Record<string, z.ZodType>> = {
  */
 export const checkRequest = (machine: string, request: unknown): void => {
   const [issue] = requests[machine]?.safeParse(request).error?.issues ?? [];
-  if (issue) throw new UsageError(`${flagOf(String(issue.path[0]))}: ${issue.message}`);
+  if (issue) throw new UsageError(`${toOptionName(String(issue.path[0]))}: ${issue.message}`);
 };
 
 /** Returns the gdf option that sets a request field. */
-export const flagOf = (member: string): string =>
+export const toOptionName = (member: string): string =>
   member === 'requestedBy' ? '--by' : `--${member.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
 
 /** Throws `UsageError` if an override specifies an unknown guard. */
 export const checkGuards = (override: readonly string[] = []): void => {
-  for (const guard of override) known('guard', guard, guards);
+  for (const guard of override) requireOneOf('guard', guard, guards);
 };
 
 /**
  * Throws `UsageError` if an override may lose data and `by` does not identify a person. Dry runs do not need the name.
  */
 export const checkRequester = (override: readonly string[] | undefined, by: string | undefined): void => {
-  const losing = dataLosingGuards.find((guard) => override?.includes(guard));
-  const person = principalOf(by);
-  if (losing === undefined || !('problem' in person)) return;
+  const dataLosingGuard = dataLosingGuards.find((guard) => override?.includes(guard));
+  const person = parsePrincipal(by);
+  if (dataLosingGuard === undefined || !('problem' in person)) return;
   const problem = by === undefined ? '--by is required' : `--by must be your own name (${person.problem})`;
-  throw new UsageError(`${problem}: overriding ${losing} may lose data, so someone else must approve it`);
+  throw new UsageError(`${problem}: overriding ${dataLosingGuard} may lose data, so someone else must approve it`);
 };

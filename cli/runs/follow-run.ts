@@ -1,12 +1,12 @@
 import { GetExecutionHistoryCommand, type HistoryEvent, type SFNClient } from '@aws-sdk/client-sfn';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { failureKindOf, isThrottled } from '../../functions/shared/call-result.ts';
-import { concernsAllCalls, errorText, explain } from '../failure.ts';
-import { pause } from '../in-turns.ts';
+import { classifyCallFailure, isThrottled } from '../../functions/shared/call-result.ts';
+import { pause } from '../concurrency.ts';
+import { errorText, explainFailure, isCredentialFailure } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { OutcomeUnknown } from '../usage-error.ts';
-import { statesIn } from './start-run.ts';
+import { stepFunctionsClient } from './start-run.ts';
 
 /** An execution entered or exited a state. `payload` is the state's input or output. */
 export interface Step {
@@ -17,10 +17,10 @@ export interface Step {
 }
 
 /** Whether the state waits for approval. */
-export const asksPeople = (state: string): boolean => state === 'RequestApproval' || state === 'RequestSeparation';
+export const isApprovalState = (state: string): boolean => state === 'RequestApproval' || state === 'RequestSeparation';
 
 /** The result of an execution. */
-export interface End {
+export interface RunEnd {
   readonly status: 'SUCCEEDED' | 'FAILED' | 'ABORTED' | 'TIMED_OUT';
   readonly output?: unknown;
   readonly error?: string | undefined;
@@ -30,29 +30,29 @@ export interface End {
 /** A finished execution, with the input of the workflow's last state. */
 export interface EndedRun {
   readonly arn: string;
-  readonly end: End;
+  readonly end: RunEnd;
   readonly state: unknown;
 }
 
-const usualPollMs = 700;
+const defaultPollMs = 700;
 
 /** Reports each step of an execution as it happens and returns the result. Read-only. */
 export const followRun = async (
   session: Session,
-  { executionArn, pollMs = usualPollMs }: { readonly executionArn: string; readonly pollMs?: number | undefined },
+  { executionArn, pollMs = defaultPollMs }: { readonly executionArn: string; readonly pollMs?: number | undefined },
   onStep: (step: Step) => void,
 ): Promise<EndedRun> => {
   const region = executionArn.split(':')[3] ?? '';
-  const client = statesIn(session, region);
+  const client = stepFunctionsClient(session, region);
   let last = 0;
   let state: unknown;
   for (;;) {
     const events = await withRetries(session, region, () => eventsAfter(client, { executionArn, last }));
     for (const event of events) {
-      const step = stepOf(event);
+      const step = toStep(event);
       if (step) onStep(step);
       if (step?.kind === 'entered') state = step.payload;
-      const end = endOf(event);
+      const end = toRunEnd(event);
       if (end) return { arn: executionArn, end, state };
     }
     last = events.at(-1)?.id ?? last;
@@ -75,13 +75,13 @@ const withRetries = async (
       return await read();
     } catch (error) {
       const text = errorText(error);
-      if (concernsAllCalls(text) || (failureKindOf(error) === 'refused' && !isThrottled(error)))
-        throw new OutcomeUnknown(`the run is continuing, but gdf cannot follow it: ${explain(text, place)}`, {
+      if (isCredentialFailure(text) || (classifyCallFailure(error) === 'refused' && !isThrottled(error)))
+        throw new OutcomeUnknown(`the run is continuing, but gdf cannot follow it: ${explainFailure(text, place)}`, {
           cause: error,
         });
       if (failures === 0)
         terminal.say(`${place.region} is not responding. The run continues in that Region. Retrying.`);
-      await pause(session, usualPollMs);
+      await pause(session, defaultPollMs);
     }
   }
 };
@@ -106,13 +106,13 @@ const eventsAfter = async (
   return found.reverse();
 };
 
-const stepOf = (event: HistoryEvent): Step | undefined => {
-  const { stateEnteredEventDetails: entered, stateExitedEventDetails: left, timestamp: at = new Date() } = event;
+const toStep = (event: HistoryEvent): Step | undefined => {
+  const { stateEnteredEventDetails: entered, stateExitedEventDetails: exited, timestamp: at = new Date() } = event;
   if (entered?.name) return { kind: 'entered', state: entered.name, at, payload: parseJson(entered.input) };
-  return left?.name ? { kind: 'left', state: left.name, at, payload: parseJson(left.output) } : undefined;
+  return exited?.name ? { kind: 'left', state: exited.name, at, payload: parseJson(exited.output) } : undefined;
 };
 
-const endOf = (event: HistoryEvent): End | undefined => {
+const toRunEnd = (event: HistoryEvent): RunEnd | undefined => {
   switch (event.type) {
     case 'ExecutionSucceeded':
       return { status: 'SUCCEEDED', output: parseJson(event.executionSucceededEventDetails?.output) };

@@ -1,52 +1,55 @@
-import { refugeOf, settingsToAdd } from '../../functions/backups/checks/refuge.ts';
-import { besideOf, isSame } from '../../functions/backups/clusters.ts';
-import { clustersOf, datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { getRecoveryRegion, settingsToAdd } from '../../functions/backups/checks/recovery-region.ts';
+import { getSiblingCluster, isSameCluster } from '../../functions/backups/clusters.ts';
+import { findBackedUpDatastore, listCacheClusters } from '../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { firstIn } from '../../functions/state/named-cluster.ts';
-import { shownIn } from '../audience.ts';
-import { clusterInUse, refugeAmong, withUsableSpares } from '../caches/cache-clusters.ts';
-import { type CacheReading, readCache } from '../caches/read-cache.ts';
-import { refusalsIn } from '../caches/read-caches.ts';
-import { theCache } from '../datastores.ts';
-import { warnIfOtherIsDeployed } from '../deployed.ts';
-import { type Ending, isWell, type Move, placeIn, type Reporter } from '../move/move.ts';
-import { endingLines, withPathWarning } from '../move/move-lines.ts';
-import { whyNotNow } from '../move/obstacles.ts';
-import { carryOut, type Moving, rehearseMove } from '../move/steps.ts';
-import { known } from '../nearest.ts';
+import { getFirstCluster } from '../../functions/state/named-cluster.ts';
+import { clusterInUse, pickRestoreTarget, withUsableSpares } from '../caches/cache-clusters.ts';
+import { type CacheState, readCache } from '../caches/read-cache.ts';
+import { describeRejectedReads } from '../caches/read-caches.ts';
+import { resolveCache } from '../datastores.ts';
+import { warnOnConfigDrift } from '../deployed.ts';
+import { formatAsInPage } from '../format-advice.ts';
+import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult, type Reporter } from '../move/move.ts';
+import { formatMoveResult, withPathWarning } from '../move/move-lines.ts';
+import { findMoveBlocker } from '../move/preconditions.ts';
+import { dryRunMove, executeMove, type MoveContext } from '../move/steps.ts';
 import { gdf } from '../programs.ts';
+import { requireOneOf } from '../require-one-of.ts';
 import { openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { checkAnswerable, confirm } from './dialogue.ts';
-import type { RunOptions } from './rehearse-then-run.ts';
+import type { RunOptions } from './dry-run-then-run.ts';
+import { assertInteractive, confirm } from './prompts.ts';
 
 /** Moves a cache and its clients to another cluster by restoring a new backup. Returns the exit status. */
-export const moveCache = async (options: RunOptions, typed: string | undefined): Promise<number> => {
-  checkAnswerable(options.yes ?? options.dryRun);
+export const moveCache = async (options: RunOptions, cacheName: string | undefined): Promise<number> => {
+  assertInteractive(options.yes ?? options.dryRun);
   const session = await openSession(options);
-  const [name, cache] = theCache(session.config, typed);
-  const region = askedRegion(session, { name, cache, region: options.region });
+  const [name, cache] = resolveCache(session.config, cacheName);
+  const region = resolveRequestedRegion(session, { name, cache, region: options.region });
   const [reading] = await Promise.all([
     readCache(session, [name, cache]),
-    warnIfOtherIsDeployed(session, region ?? refugeOf(cache)),
+    warnOnConfigDrift(session, region ?? getRecoveryRegion(cache)),
   ]);
-  terminal.say(...refusalsIn(session, [reading]));
+  terminal.say(...describeRejectedReads(session, [reading]));
 
-  const move: Moving = {
+  const move: MoveContext = {
     name,
     cache,
-    ...clustersOfMove(reading, region),
+    ...resolveSourceAndTarget(reading, region),
     request: options.request,
     session,
     reading,
     runs: {},
-    reporter: onTerminal,
+    reporter: terminalReporter,
   };
-  return conclude(move, withPathWarning(move, whyNotNow(move, reading) ?? (await rehearseThenMove(move, options))));
+  return reportResult(
+    move,
+    withPathWarning(move, findMoveBlocker(move, reading) ?? (await dryRunThenMove(move, options))),
+  );
 };
 
-const onTerminal: Reporter = {
+const terminalReporter: Reporter = {
   onStep: (number, title) => terminal.say('', { text: `Step ${number} of 4: ${title}`, style: 'strong' }),
   say: (text) => terminal.say(text),
   warn: (text) => terminal.say({ text, style: 'warn' }),
@@ -54,17 +57,17 @@ const onTerminal: Reporter = {
 };
 
 /** Validates the Region that the user specified, if any. Throws `UsageError` if the cache cannot move there. */
-export const askedRegion = (
+export const resolveRequestedRegion = (
   { config, flags }: Session,
   { name, cache, region }: Pick<Move, 'name' | 'cache'> & Pick<RunOptions, 'region'>,
 ): Region | undefined => {
-  const datastore = datastoreBehind(config, cache);
+  const datastore = findBackedUpDatastore(config, cache);
   if (datastore !== undefined)
     throw new UsageError(
       `${name} is a copy of the datastore ${datastore} and has no clients to move. To move the datastore's clients, run: ${gdf} switchover ${datastore}${flags}`,
     );
   if (region === undefined) return undefined;
-  const to = known(`Region of ${name}`, region, Object.keys(cache.replicationGroups));
+  const to = requireOneOf(`Region of ${name}`, region, Object.keys(cache.replicationGroups));
   if (cache.restore[to]) return to;
   throw new UsageError(
     `no restore of ${name} is configured in ${to}. To move its data there, ${settingsToAdd(name, cache)}`,
@@ -75,37 +78,41 @@ export const askedRegion = (
  * By default, a cache with a spare stays in its Region, and any other cache moves out of its home Region. In both
  * cases, repeating the command never moves the clients back to the Region that they just left.
  */
-export const clustersOfMove = (reading: CacheReading, asked: Region | undefined): Pick<Move, 'from' | 'to'> => {
+export const resolveSourceAndTarget = (
+  reading: CacheState,
+  requestedRegion: Region | undefined,
+): Pick<Move, 'from' | 'to'> => {
   const [cache, inUse] = [withUsableSpares(reading), clusterInUse(reading)];
-  const region = asked ?? (inUse && besideOf(reading.cache, inUse)?.region) ?? refugeOf(cache);
-  const from = inUse ?? firstIn(cache, refugeOf(cache, region));
-  const others = clustersOf(cache).filter((each) => each.region === region && !isSame(each, from));
-  const { id } = others.length > 0 ? refugeAmong(reading, others) : from;
+  const region =
+    requestedRegion ?? (inUse && getSiblingCluster(reading.cache, inUse)?.region) ?? getRecoveryRegion(cache);
+  const from = inUse ?? getFirstCluster(cache, getRecoveryRegion(cache, region));
+  const others = listCacheClusters(cache).filter((each) => each.region === region && !isSameCluster(each, from));
+  const { id } = others.length > 0 ? pickRestoreTarget(reading, others) : from;
   return { from, to: { region, id } };
 };
 
-const rehearseThenMove = async (move: Moving, { dryRun, yes }: RunOptions): Promise<Ending> => {
+const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): Promise<MoveResult> => {
   const { name, to } = move;
   if (!dryRun) terminal.say('Starting with a dry run, which does not change anything:');
-  const plan = await rehearseMove(move);
+  const plan = await dryRunMove(move);
   if (dryRun || plan.outcome !== 'planned') return plan;
   terminal.say(
     '',
-    ...(plan.facts ?? []).map((fact) => shownIn(move.session, fact)),
+    ...(plan.facts ?? []).map((fact) => formatAsInPage(move.session, fact)),
     'Keep gdf running until the move finishes, because gdf starts each step.',
   );
   if (!yes)
     await confirm(
-      `${name} and its clients will be moved to ${placeIn(move, to)}. The backup starts when you confirm.`,
+      `${name} and its clients will be moved to ${describeMoveLocation(move, to)}. The backup starts when you confirm.`,
       name,
     );
-  return carryOut(move);
+  return executeMove(move);
 };
 
-const conclude = ({ session, name, to, runs }: Moving, ending: Ending): number => {
-  const { outcome, summary } = ending;
+const reportResult = ({ session, name, to, runs }: MoveContext, result: MoveResult): number => {
+  const { outcome, summary } = result;
   const isJson = session.output === 'json';
-  (isJson ? terminal.say : terminal.print)(...endingLines(ending, session));
+  (isJson ? terminal.say : terminal.print)(...formatMoveResult(result, session));
   if (isJson) terminal.printData({ summary, cache: name, outcome, region: to.region, runs });
-  return isWell(outcome) ? 0 : 1;
+  return isMoveSuccess(outcome) ? 0 : 1;
 };

@@ -1,48 +1,48 @@
 import { isWarning } from '../../functions/backups/checks/findings.ts';
 import { wouldOnlyFail } from '../../functions/backups/restore/restore-offers.ts';
-import { isNoProof, noProof, restorePage } from '../../functions/backups/restore/restore-pages.ts';
-import { costOfTest } from '../../functions/backups/restore/test-notes.ts';
+import { notProvenLine, passedWithoutProof, restorePage } from '../../functions/backups/restore/restore-pages.ts';
+import { describeTestCost } from '../../functions/backups/restore/test-notes.ts';
 import type { Advice } from '../../functions/contract/advice.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
-import { type Restoration, RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
+import { type OpenedRestore, RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
-import { ended, sentenceOf } from '../../functions/shared/sentence.ts';
+import { toSentence, withFullStop } from '../../functions/shared/sentence.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
-import { durationOf, minuteMs } from '../../functions/shared/time.ts';
-import { judgeCache } from '../caches/cache-clients.ts';
+import { formatDuration, minuteMs } from '../../functions/shared/time.ts';
+import { evaluateActiveCluster } from '../caches/cache-clients.ts';
 import { readCache } from '../caches/read-cache.ts';
-import { theCache } from '../datastores.ts';
+import { resolveCache } from '../datastores.ts';
 import { openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { awaitNewestBackup } from './await-newest.ts';
-import { checkAnswerable } from './dialogue.ts';
+import { withCrossCheck } from './cross-check.ts';
+import { dryRunThenRun, type RunOptions, runAndPrint, showDryRun } from './dry-run-then-run.ts';
 import type { EndedRun, Step } from './follow-run.ts';
-import { type RunOptions, rehearse, rehearseThenRun, runAndPrint } from './rehearse-then-run.ts';
-import { regionOfRestore } from './restore-region.ts';
-import { failedPage, leftToDo, type Result, type Workflow } from './run-workflow.ts';
-import { withSecondSight } from './second-sight.ts';
+import { assertInteractive } from './prompts.ts';
+import { chooseRestoreRegion } from './restore-region.ts';
+import { actionRequiredNote, failedPage, type RunResult, type Workflow } from './run-workflow.ts';
+import { waitForLatestBackup } from './wait-for-backup.ts';
 
 /** Restores a cache from its backup. Returns the exit status. */
-export const restoreCache = async (options: RunOptions, typed: string | undefined): Promise<number> => {
-  checkOptions(options);
+export const restoreCache = async (options: RunOptions, cacheName: string | undefined): Promise<number> => {
+  checkRestoreOptions(options);
   const { empty, keepClients, test } = options.request;
   const session = await openSession(options);
   const all = Object.keys(session.config.backups ?? {});
-  if (typed === undefined && all.length > 1) throw new UsageError(`specify --all or a cache: ${all.join(', ')}`);
-  const [name, cache] = theCache(session.config, typed);
+  if (cacheName === undefined && all.length > 1) throw new UsageError(`specify --all or a cache: ${all.join(', ')}`);
+  const [name, cache] = resolveCache(session.config, cacheName);
   const reading = test ? undefined : await readCache(session, [name, cache]);
-  const region = regionOfRestore(session, { name, cache, regions: reading?.regions ?? [] }, options);
-  const sight = reading && judgeCache(reading);
+  const region = chooseRestoreRegion(session, { name, cache, regions: reading?.regions ?? [] }, options);
+  const observation = reading && evaluateActiveCluster(reading);
   const plan = {
-    workflow: withSecondSight(restoreWorkflow, sight),
+    workflow: withCrossCheck(restoreWorkflow, observation),
     region,
     request: { cache: name, ...options.request },
   };
-  if (options.dryRun) return rehearse(session, plan);
+  if (options.dryRun) return showDryRun(session, plan);
   if (test) {
-    if (options.request.backup === undefined) await awaitNewestBackup(session, { name, cache, region });
+    if (options.request.backup === undefined) await waitForLatestBackup(session, { name, cache, region });
     terminal.say(
       `Testing a restore of ${name} in ${region}. Clients are not affected. The test cluster is deleted afterwards.`,
     );
@@ -51,16 +51,16 @@ export const restoreCache = async (options: RunOptions, typed: string | undefine
   const change =
     keepClients || reading?.follows
       ? `${name} will be restored in ${region}${empty ? ' without data' : ''}. No clients will be moved.`
-      : changeOf(name, region, options.request);
-  return rehearseThenRun(
+      : describeRestoreChange(name, region, options.request);
+  return dryRunThenRun(
     session,
-    { ...plan, workflow: withSecondSight(despiteFindings, sight), name, change },
+    { ...plan, workflow: withCrossCheck(overridableRestoreWorkflow, observation), name, change },
     options.yes,
   );
 };
 
 /** Throws `UsageError` if the options conflict, or if a required confirmation cannot be typed. */
-export const checkOptions = (options: RunOptions): void => {
+export const checkRestoreOptions = (options: RunOptions): void => {
   const { clusterId, existing, accept, keepClients, test } = options.request;
   if (keepClients && existing)
     throw new UsageError('--existing moves the clients: it cannot be used with --keep-clients');
@@ -68,25 +68,31 @@ export const checkOptions = (options: RunOptions): void => {
   if (accept && !existing) throw new UsageError('--accept requires --existing: add --existing, or omit --accept');
   if (test && existing) throw new UsageError('a test creates its own cluster: specify either --test or --existing');
   if (test && clusterId) throw new UsageError('a test creates its own cluster: specify either --test or --cluster-id');
-  if (!options.dryRun && !test) checkAnswerable(options.yes);
+  if (!options.dryRun && !test) assertInteractive(options.yes);
 };
 
 /** Describes the change that the user must confirm before the run starts. */
-export const changeOf = (name: string, region: string, { existing, empty }: RunOptions['request']): string =>
+export const describeRestoreChange = (
+  name: string,
+  region: string,
+  { existing, empty }: RunOptions['request'],
+): string =>
   existing
     ? `The clients of ${name} will be moved to its cluster in ${region}, with that cluster's current data. Nothing will be restored.`
     : `${name} will be restored in ${region}${empty ? ' without data' : ''}. Its clients will be moved there, unless their current cluster is still responding.`;
 
-const detailOf = ({ kind, state, at, payload }: Step): Advice | undefined => {
+const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefined => {
   if (kind === 'entered') return undefined;
-  const { restore, cluster, warm, published } = knownParts(RestoreState.partial(), payload) ?? {};
+  const { restore, cluster, warm, published } = parseKnownParts(RestoreState.partial(), payload) ?? {};
   switch (state) {
     case 'OpenRestore':
-      return storedAdvice(restore?.obstacles[0] ?? planOf(restore));
+      return storedAdvice(restore?.obstacles[0] ?? describePlan(restore));
     case 'CreateCluster':
       return cluster?.detail;
     case 'CheckCluster':
-      return cluster?.isOver === false && restore ? `${cluster.detail}${progressOf(restore, at)}` : cluster?.detail;
+      return cluster?.isOver === false && restore
+        ? `${cluster.detail}${describeProgress(restore, at)}`
+        : cluster?.detail;
     case 'WarmUp':
       return (
         restore?.warmUp &&
@@ -99,26 +105,26 @@ const detailOf = ({ kind, state, at, payload }: Step): Advice | undefined => {
   }
 };
 
-const planOf = ({ manifest, order, test, empty }: Partial<Restoration> = {}): string => {
+const describePlan = ({ manifest, order, test, empty }: Partial<OpenedRestore> = {}): string => {
   if (empty) return 'no backup will be loaded';
   if (!manifest) return 'no blockers were found';
-  return `the backup is ${manifest.backup}${test && order ? `. ${costOfTest(order, manifest)}` : ''}`;
+  return `the backup is ${manifest.backup}${test && order ? `. ${describeTestCost(order, manifest)}` : ''}`;
 };
 
 /**
  * ElastiCache does not report progress. A line is printed only when it changes, so this produces one line per minute at
  * first, and one every five minutes later.
  */
-const progressOf = ({ openedAt, lastPass }: Restoration, at: Date): string => {
+const describeProgress = ({ openedAt, lastPass }: OpenedRestore, at: Date): string => {
   const minutes = Math.floor((at.getTime() - Date.parse(openedAt)) / minuteMs);
   const parts = [
     ...(minutes > 0 ? [`${minutes < 10 ? minutes : minutes - (minutes % 5)} min so far`] : []),
-    ...(lastPass ? [`the last test took ${durationOf(lastPass.rtoSeconds * 1000)}`] : []),
+    ...(lastPass ? [`the last test took ${formatDuration(lastPass.rtoSeconds * 1000)}`] : []),
   ];
   return parts.length > 0 ? ` (${parts.join('; ')})` : '';
 };
 
-const results: Readonly<Record<RestoreReport['outcome'], Result>> = {
+const results: Readonly<Record<RestoreReport['outcome'], RunResult>> = {
   restored: 'done',
   published: 'done',
   planned: 'done',
@@ -128,11 +134,11 @@ const results: Readonly<Record<RestoreReport['outcome'], Result>> = {
   failed: 'failed',
 };
 
-const resultOf = ({ end }: EndedRun): Result => {
-  const report = knownParts(RestoreReport, end.output);
+const resultOf = ({ end }: EndedRun): RunResult => {
+  const report = parseKnownParts(RestoreReport, end.output);
   if (report?.outcome === 'planned' && report.obstacles.length > 0) return 'held';
   if (report?.outcome === 'held' && report.obstacles.length === 0 && report.asked?.keepClients) return 'done';
-  if (report && isNoProof(report)) return 'held';
+  if (report && passedWithoutProof(report)) return 'held';
   return report ? results[report.outcome] : 'failed';
 };
 
@@ -141,40 +147,41 @@ export const hasTasksLeft = ({ degraded, isShort, dns }: RestoreReport): boolean
   degraded.length > 0 || isShort === true || areAnyStranded(dns);
 
 const verdictOf = ({ end }: EndedRun): Advice | undefined => {
-  const report = knownParts(RestoreReport, end.output);
+  const report = parseKnownParts(RestoreReport, end.output);
   if (!report) return undefined;
   const { cache, region, outcome, obstacles, reason, inUse, asked, replicationGroupId: id } = report;
-  const found = report.findings?.some(isWarning)
+  const findingsText = report.findings?.some(isWarning)
     ? 'a real run would start, but review the warnings'
     : 'no blockers were found';
-  const clear = inUse?.condition === 'refusing' && !asked?.existing ? 'a real run would not move the clients' : found;
-  const stayed = asked?.keepClients
+  const dryRunText =
+    inUse?.condition === 'refusing' && !asked?.existing ? 'a real run would not move the clients' : findingsText;
+  const notMovedText = asked?.keepClients
     ? `${id} is ready, and clients were not moved`
     : `Clients were not moved: ${reason}`;
   const place = inUse?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
-  const rest = hasTasksLeft(report) ? ` ${leftToDo}` : '';
-  const verdicts: Readonly<Record<RestoreReport['outcome'], Advice>> = {
+  const rest = hasTasksLeft(report) ? ` ${actionRequiredNote}` : '';
+  const summaries: Readonly<Record<RestoreReport['outcome'], Advice>> = {
     restored: `${cache} was restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${rest}`,
     published: `The parameter for ${cache} points to ${place}.${rest}`,
-    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would be blocked or fail' : clear}. Nothing changed.`,
-    passed: isNoProof(report) ? noProof : `The restore test passed.${rest}`,
-    held: obstacles.length > 0 ? 'The run stopped without making changes.' : ended(stayed),
-    yielded: ended(`The test ended early: ${reason}`),
-    failed: storedAdvice(`The run failed. ${sentenceOf(reason)}`),
+    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would be blocked or fail' : dryRunText}. Nothing changed.`,
+    passed: passedWithoutProof(report) ? notProvenLine : `The restore test passed.${rest}`,
+    held: obstacles.length > 0 ? 'The run stopped without making changes.' : withFullStop(notMovedText),
+    yielded: withFullStop(`The test ended early: ${reason}`),
+    failed: storedAdvice(`The run failed. ${toSentence(reason)}`),
   };
-  return verdicts[outcome];
+  return summaries[outcome];
 };
 
 /** The workflow that restores caches from their backups. */
 export const restoreWorkflow: Workflow = {
   machine: names.restore,
-  detailOf,
+  detailOf: describeStepDetail,
   resultOf,
   verdictOf,
   pageOf: async (session, run) => {
-    const report = knownParts(RestoreReport, run.end.output);
+    const report = parseKnownParts(RestoreReport, run.end.output);
     if (!report) return failedPage(session, run, 'Backups');
-    const { error, published } = knownParts(RestoreState.pick({ error: true, published: true }), run.state) ?? {};
+    const { error, published } = parseKnownParts(RestoreState.pick({ error: true, published: true }), run.state) ?? {};
     return restorePage(report, { execution: run.arn, error, published, config: session.config });
   },
 };
@@ -183,15 +190,15 @@ export const restoreWorkflow: Workflow = {
  * The restore workflow for the dry run that precedes a real run. The user can review the findings and proceed anyway,
  * because a finding may be wrong.
  */
-const despiteFindings: Workflow = {
+const overridableRestoreWorkflow: Workflow = {
   ...restoreWorkflow,
   resultOf: (run) => {
-    const report = knownParts(RestoreReport, run.end.output);
+    const report = parseKnownParts(RestoreReport, run.end.output);
     return report?.outcome === 'planned' && wouldOnlyFail(report) ? 'done' : resultOf(run);
   },
   pageOf: async (session, run) => {
     const page = await restoreWorkflow.pageOf(session, run);
-    if (despiteFindings.resultOf(run) !== 'done') return page;
+    if (overridableRestoreWorkflow.resultOf(run) !== 'done') return page;
     // A prompt follows, so the page does not need to suggest the command that the user just typed.
     return { ...page, requests: (page.requests ?? []).filter(({ input }) => input.dryRun === true) };
   },

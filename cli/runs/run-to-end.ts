@@ -1,4 +1,4 @@
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
@@ -9,7 +9,7 @@ import type { Request } from './run-workflow.ts';
 import { startRun } from './start-run.ts';
 
 /** Options for following a run. */
-interface Following {
+interface FollowOptions {
   /** The interval between reads of the run's history. */
   readonly pollMs?: number;
   readonly onStep?: (step: Step) => void;
@@ -19,14 +19,14 @@ interface Following {
 export const runToEnd = async (
   session: Session,
   { region, request }: { readonly region: Region; readonly request: Request },
-  { pollMs, onStep = () => {} }: Following = {},
+  { pollMs, onStep = () => {} }: FollowOptions = {},
 ): Promise<EndedRun> => {
   const executionArn = await startRun(session, { region, machine: names.stateMachine }, request);
   return followRun(session, { executionArn, pollMs }, onStep);
 };
 
 /** Explains why a run has no result. */
-export const failureOf = ({ end: { status, error, cause } }: EndedRun): string => {
+export const describeRunFailure = ({ end: { status, error, cause } }: EndedRun): string => {
   if (status === 'SUCCEEDED') return 'this version of gdf cannot read the result';
   return error === undefined ? status : `${error}: ${errorMessage({ Error: error, Cause: cause })}`;
 };
@@ -36,10 +36,10 @@ export const failureOf = ({ end: { status, error, cause } }: EndedRun): string =
  * field, which pages the on-call engineer. Such a Region does not check DNS either, so a dry run without the field
  * reveals whether the Region supports it.
  */
-export const allowingStaleDns = async (
+export const resolveAllowStaleDns = async (
   session: Session,
   { region, request }: { readonly region: Region; readonly request: Request },
 ): Promise<{ readonly allowStaleDns?: true }> => {
   const { state } = await runToEnd(session, { region, request: { ...request, dryRun: true } });
-  return knownParts(RunState.partial(), state)?.assessment?.evidence.move?.dns ? { allowStaleDns: true } : {};
+  return parseKnownParts(RunState.partial(), state)?.assessment?.evidence.move?.dns ? { allowStaleDns: true } : {};
 };

@@ -2,16 +2,16 @@ import type { Advice } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { clientsLine } from '../../functions/paging/lead/lead.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
-import { errorMessage, remedyOf } from '../../functions/shared/errors.ts';
+import { errorMessage, getRemedy } from '../../functions/shared/errors.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
-import { shownIn } from '../audience.ts';
+import { formatAsInPage } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { flagOf } from './check-request.ts';
-import { type End, type EndedRun, followRun, type Step } from './follow-run.ts';
+import { toOptionName } from './check-request.ts';
+import { type EndedRun, followRun, type RunEnd, type Step } from './follow-run.ts';
 import { startRun } from './start-run.ts';
 import { stepPrinter } from './step-lines.ts';
 
@@ -19,7 +19,7 @@ import { stepPrinter } from './step-lines.ts';
 export type Request = Readonly<Record<string, unknown>>;
 
 /** The result of a run. `held` means that it changed nothing or, for a dry run, that a real run would be held. */
-export type Result = 'done' | 'held' | 'failed';
+export type RunResult = 'done' | 'held' | 'failed';
 
 /** A workflow and the functions that interpret its runs. */
 export interface Workflow {
@@ -35,7 +35,7 @@ export interface Workflow {
   readonly detailOf: (step: Step, flags: string) => Advice | undefined;
   /** Called for every step, before its line is printed. */
   readonly onStep?: (step: Step) => void;
-  readonly resultOf: (run: EndedRun) => Result;
+  readonly resultOf: (run: EndedRun) => RunResult;
   /** Summarises the run's result in a sentence or two. Undefined if the run has no result. */
   readonly verdictOf: (run: EndedRun, config: Config) => Advice | undefined;
   /** Builds the page for the run. */
@@ -43,17 +43,17 @@ export interface Workflow {
 }
 
 /** Returns a variant of the workflow that does not print its states, for use when many runs are followed at once. */
-export const quietly = (workflow: Workflow, pollMs: number): Workflow => ({
+export const withoutStepOutput = (workflow: Workflow, pollMs: number): Workflow => ({
   ...workflow,
   pollMs,
   detailOf: () => undefined,
 });
 
 /** Appended to a summary if the page lists an action. */
-export const leftToDo = 'Further action is required. See above.';
+export const actionRequiredNote = 'Further action is required. See above.';
 
-export interface Ended {
-  readonly result: Result;
+export interface FinishedRun {
+  readonly result: RunResult;
   readonly page: Page;
   /** Printed last, because the first lines of the page scroll out of view. */
   readonly verdict: Line;
@@ -70,38 +70,47 @@ export interface Ended {
 export const runWorkflow = async (
   session: Session,
   { workflow, region, request }: { readonly workflow: Workflow; readonly region: string; readonly request: Request },
-): Promise<Ended> => {
+): Promise<FinishedRun> => {
   const arn = await startRun(session, { region, machine: workflow.machine, isFresh: workflow.isFresh }, request);
   return watchRun(session, { workflow, arn, isDry: request.dryRun === true });
 };
 
 /** Reports a run's states until it finishes, skipping all steps before the first one that `beginsAt` accepts. */
-export const watchRun = async (session: Session, { workflow, arn, isDry, beginsAt }: Watched): Promise<Ended> => {
+export const watchRun = async (
+  session: Session,
+  { workflow, arn, isDry, beginsAt }: WatchOptions,
+): Promise<FinishedRun> => {
   const printStep = stepPrinter((step) => {
     workflow.onStep?.(step);
     const detail = workflow.detailOf(step, session.flags);
-    return detail && shownIn(session, detail);
+    return detail && formatAsInPage(session, detail);
   });
   let hasBegun = false;
   const onStep = (step: Step): void => {
     hasBegun ||= beginsAt?.(step) ?? true;
     if (hasBegun) printStep(step);
   };
-  const what = isDry ? 'The dry run, which does not change anything,' : 'The run';
+  const subject = isDry ? 'The dry run, which does not change anything,' : 'The run';
   const run = await interruptible(
-    `${what} will continue without gdf. To see the result: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
+    `${subject} will continue without gdf. To see the result: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
     () => followRun(session, { executionArn: arn, pollMs: workflow.pollMs }, onStep),
   );
-  refuseWrongRequest(run.end, arn);
+  assertRequestAccepted(run.end, arn);
   const page = await workflow.pageOf(session, run);
   const output = run.end.output ?? { ...run.end, execution: arn };
   const result = workflow.resultOf(run);
   const text =
     workflow.verdictOf(run, session.config) ?? `The ${isDry ? 'dry run' : 'run'} failed. ${clientsLine(page.clients)}`;
-  return { result, page, verdict: { text: shownIn(session, text), style: styles[result] }, output, state: run.state };
+  return {
+    result,
+    page,
+    verdict: { text: formatAsInPage(session, text), style: styles[result] },
+    output,
+    state: run.state,
+  };
 };
 
-interface Watched {
+interface WatchOptions {
   readonly workflow: Workflow;
   readonly arn: string;
   readonly isDry?: boolean;
@@ -114,14 +123,14 @@ const styles = { done: 'strong', held: 'warn', failed: 'bad' } as const;
  * Throws if the workflow rejected the request. gdf has already validated the fields, so an unknown field indicates an
  * older release.
  */
-const refuseWrongRequest = ({ error, cause }: End, arn: string): void => {
+const assertRequestAccepted = ({ error, cause }: RunEnd, arn: string): void => {
   if (error !== 'InvalidRequest' && error !== 'UnknownDatastore') return;
   const message = errorMessage({ Error: error, Cause: cause });
   const [, member] = /^the input: Unrecognized keys?: "(\w+)"/.exec(message) ?? [];
   if (member === undefined) throw new UsageError(message);
   const region = arn.split(':')[3];
   throw new UsageError(
-    `${region} runs an older release that does not support ${flagOf(member)}: upgrade it. Nothing was changed`,
+    `${region} runs an older release that does not support ${toOptionName(member)}: upgrade it. Nothing was changed`,
   );
 };
 
@@ -135,7 +144,7 @@ export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: Ende
     datastore: undefined,
     region: arn.split(':')[3] ?? '',
     clients: { state: 'unchecked', detail: `\`${gdf} status${flags}\` shows the current state` },
-    todo: remedyOf(error.Error) ?? 'Review the cause below and the execution history.',
+    todo: getRemedy(error.Error) ?? 'Review the cause below and the execution history.',
     facts: [storedAdvice(`${error.Error}: ${errorMessage(error)}`)],
     execution: arn,
     about: [section],

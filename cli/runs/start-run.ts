@@ -1,27 +1,27 @@
 import { randomInt } from 'node:crypto';
 import { SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { partitionOf } from '../../functions/contract/aws-regions.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { gdfExecutionName } from '../../functions/contract/execution-name.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { refuseUndeployed } from '../deployed.ts';
-import { changed } from '../failure.ts';
+import { assertDeployed } from '../deployed.ts';
+import { mutateOrExplain } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { checkRequest } from './check-request.ts';
 
 /** Identifies a workflow in a Region. `machine` does not include the deployment name prefix. */
-export interface Workflow {
+export interface WorkflowRef {
   readonly region: Region;
   readonly machine: string;
   /** The run is a backup for a move. */
   readonly isFresh?: boolean | undefined;
 }
 
-export const statesIn = (session: Session, region: Region): SFNClient => session.connect(SFNClient, region);
+export const stepFunctionsClient = (session: Session, region: Region): SFNClient => session.connect(SFNClient, region);
 
-export const machineArn = ({ config }: Pick<Session, 'config'>, { region, machine }: Workflow): string =>
-  `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:stateMachine:${namesIn(config).machine(machine)}`;
+export const machineArn = ({ config }: Pick<Session, 'config'>, { region, machine }: WorkflowRef): string =>
+  `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:stateMachine:${deploymentNames(config).machine(machine)}`;
 
 /**
  * Starts an execution and returns its ARN. The execution name makes SDK retries idempotent. Throws `UsageError`, or
@@ -29,13 +29,13 @@ export const machineArn = ({ config }: Pick<Session, 'config'>, { region, machin
  */
 export const startRun = async (
   session: Session,
-  workflow: Workflow,
+  workflow: WorkflowRef,
   input: Readonly<Record<string, unknown>>,
 ): Promise<string> => {
   checkRequest(workflow.machine, input);
   // Every run for a datastore is preceded by a dry run, so only the dry run needs to wait for this read.
   if (input.dryRun === true && typeof input.datastore === 'string')
-    await refuseUndeployed(session, workflow.region, input.datastore);
+    await assertDeployed(session, workflow.region, input.datastore);
   const id = `${new Date().toISOString().replace(/\W/g, '')}-${randomInt(1_000_000)}`;
   const command = new StartExecutionCommand({
     stateMachineArn: machineArn(session, workflow),
@@ -46,10 +46,10 @@ export const startRun = async (
     }),
     input: JSON.stringify(input),
   });
-  const what = input.dryRun === true ? 'dry run' : 'run';
-  const warning = `The ${what} may or may not have started. To check, run: ${gdf} history${input.dryRun === true ? ' --all' : ''}${session.flags}`;
-  const { executionArn = '' } = await changed(session.place(workflow.region), warning, () =>
-    statesIn(session, workflow.region).send(command),
+  const kind = input.dryRun === true ? 'dry run' : 'run';
+  const warning = `The ${kind} may or may not have started. To check, run: ${gdf} history${input.dryRun === true ? ' --all' : ''}${session.flags}`;
+  const { executionArn = '' } = await mutateOrExplain(session.place(workflow.region), warning, () =>
+    stepFunctionsClient(session, workflow.region).send(command),
   );
   return executionArn;
 };

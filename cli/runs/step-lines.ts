@@ -3,7 +3,7 @@ import { hang, type Line } from '../text.ts';
 import type { Step } from './follow-run.ts';
 
 /** The result of a step and the number of seconds since the first step. */
-export interface Told {
+export interface StepUpdate {
   readonly state: string;
   readonly seconds: number;
   readonly detail: string;
@@ -12,25 +12,25 @@ export interface Told {
 }
 
 /** Creates a step handler that reports each step that has a result. */
-export const telling = (
+export const createStepHandler = (
   detailOf: (step: Step) => string | undefined,
-  tell: (told: Told) => void,
+  report: (update: StepUpdate) => void,
 ): ((step: Step) => void) => {
-  let beganAt: number | undefined;
-  let before: Told | undefined;
+  let startedAt: number | undefined;
+  let previous: StepUpdate | undefined;
   return (step) => {
     const { state, at } = step;
-    beganAt ??= at.getTime();
+    startedAt ??= at.getTime();
     const detail = detailOf(step);
     if (detail === undefined) return;
-    const isNews = state !== before?.state || detail !== before.detail;
-    before = { state, seconds: Math.round((at.getTime() - beganAt) / 1000), detail, isNews };
-    tell(before);
+    const isNews = state !== previous?.state || detail !== previous.detail;
+    previous = { state, seconds: Math.round((at.getTime() - startedAt) / 1000), detail, isNews };
+    report(previous);
   };
 };
 
 /** The states that a workflow repeats while it polls. */
-const polls: readonly string[] = [
+const pollingStates: readonly string[] = [
   'CheckPromotion',
   'CheckRoles',
   'CheckCluster',
@@ -45,10 +45,10 @@ const polls: readonly string[] = [
  */
 export const stepPrinter = (detailOf: (step: Step) => string | undefined): ((step: Step) => void) => {
   let last: { readonly state: string; readonly line: Line } | undefined;
-  return telling(detailOf, ({ state, seconds, detail, isNews }) => {
+  return createStepHandler(detailOf, ({ state, seconds, detail, isNews }) => {
     // A restore reports its own elapsed time. In a recorded terminal session, each redraw would add a line.
     if (state === 'CheckCluster' && !isNews) return;
-    const isErased = state === last?.state && polls.includes(state) && terminal.unsay(last.line);
+    const isErased = state === last?.state && pollingStates.includes(state) && terminal.unsay(last.line);
     if (!isErased && !isNews) return;
     last = { state, line: [{ text: `${secondsText(seconds)}  ${state.padEnd(18)}`, style: 'dim' }, hang, detail] };
     terminal.say(last.line);

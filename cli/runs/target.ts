@@ -1,11 +1,11 @@
-import { topologyAskedOnce } from '../../functions/aws/topology.ts';
+import { singleAttemptTopology } from '../../functions/aws/topology.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { preferredTarget } from '../../functions/decision/candidate.ts';
 import { byRegion } from '../../functions/state/io/by-region.ts';
-import { primaryIn } from '../../functions/state/roles.ts';
-import type { Named } from '../datastores.ts';
-import { explain, refuseBadCredentials } from '../failure.ts';
-import { known } from '../nearest.ts';
+import { getReportedPrimary } from '../../functions/state/roles.ts';
+import type { NamedDatastore } from '../datastores.ts';
+import { assertValidCredentials, explainFailure } from '../failure.ts';
+import { requireOneOf } from '../require-one-of.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -14,20 +14,20 @@ import { UsageError } from '../usage-error.ts';
  * Chooses the Region to promote: the specified Region, or the first reachable SECONDARY in `preference`. Throws
  * `UsageError`.
  */
-export const targetOf = async (
+export const chooseTargetRegion = async (
   session: Session,
-  [name, datastore]: Named,
+  [name, datastore]: NamedDatastore,
   region: string | undefined,
 ): Promise<Region> => {
   const members = Object.keys(datastore.replicationGroups);
-  if (region !== undefined) return known(`Region of ${name}`, region, members);
+  if (region !== undefined) return requireOneOf(`Region of ${name}`, region, members);
   const groups = await byRegion(members, (member) => {
-    const read = topologyAskedOnce(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
-    return session.inTime(member, read);
+    const read = singleAttemptTopology(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
+    return session.withTimeout(member, read);
   });
   const target = reachableTarget({ groups, datastore });
   const preferred = preferredTarget({ groups, datastore });
-  const primary = members.find((member) => primaryIn(groups.get(member)) === member);
+  const primary = members.find((member) => getReportedPrimary(groups.get(member)) === member);
   if (primary && target && groups.get(target)?.outcome === 'dark')
     throw new UsageError(
       `${primary} is already the primary, and no standby is responding: to try anyway, add --region ${target}`,
@@ -35,11 +35,11 @@ export const targetOf = async (
   if (target !== preferred)
     terminal.say({ text: `${preferred} is preferred but is not responding. Using ${target}.`, style: 'warn' });
   if (target !== undefined) return target;
-  refuseBadCredentials(session, groups);
-  const said = [...groups].map(([member, read]) =>
-    read.outcome === 'answered' ? `${member} responded` : explain(read.detail, session.place(member)),
+  assertValidCredentials(session, groups);
+  const responses = [...groups].map(([member, read]) =>
+    read.outcome === 'answered' ? `${member} responded` : explainFailure(read.detail, session.place(member)),
   );
-  throw new UsageError(`no SECONDARY was found (${said.join('; ')}): specify the Region to promote with --region`);
+  throw new UsageError(`no SECONDARY was found (${responses.join('; ')}): specify the Region to promote with --region`);
 };
 
 /**

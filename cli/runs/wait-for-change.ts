@@ -1,25 +1,25 @@
 import { print } from '../../functions/contract/advice.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import type { Guard } from '../../functions/contract/request.ts';
 import { guardLine } from '../../functions/paging/pages/lines.ts';
-import { durationOf, minuteMs } from '../../functions/shared/time.ts';
-import { pause } from '../in-turns.ts';
+import { formatDuration, minuteMs } from '../../functions/shared/time.ts';
+import { pause } from '../concurrency.ts';
 import type { Session } from '../session.ts';
 import { interruptible, terminal } from '../terminal.ts';
 import { runToEnd } from './run-to-end.ts';
 import type { Request } from './run-workflow.ts';
 
 const maxWaitMs = 30 * minuteMs;
-const betweenDryRunsMs = 20_000;
+const dryRunIntervalMs = 20_000;
 
 /**
  * Guards that fire temporarily while the Global Datastore is being modified, because the Regions take time to agree and
  * the new secondary must load its data.
  */
-const passing: readonly Guard[] = ['ChangeInProgress', 'RolesUnclear', 'TargetUnfit', 'LagTooHigh'];
+const transientGuards: readonly Guard[] = ['ChangeInProgress', 'RolesUnclear', 'TargetUnfit', 'LagTooHigh'];
 
-interface Waiting {
+interface WaitOptions {
   readonly region: string;
   readonly request: Request;
   readonly wait?: true | undefined;
@@ -30,18 +30,18 @@ interface Waiting {
  * Offers to wait if the dry run with this output is blocked only by a Global Datastore modification. Returns whether it
  * waited.
  */
-export const waitForChange = async (session: Session, waiting: Waiting, output: unknown): Promise<boolean> => {
-  const change = passingIn(output).find(({ guard }) => guard === 'ChangeInProgress');
+export const waitForChange = async (session: Session, options: WaitOptions, output: unknown): Promise<boolean> => {
+  const change = findTransientBlockers(output).find(({ guard }) => guard === 'ChangeInProgress');
   if (!change) return false;
   terminal.say('', { text: print(session.config, guardLine(change)), style: 'warn' });
-  if (!(await agreesToWait(waiting))) return false;
-  terminal.say(`Waiting up to ${durationOf(maxWaitMs)} for the change to finish. Press Ctrl-C to stop.`);
-  await interruptible('No switchover was started. Nothing changed.', () => repeatDryRun(session, waiting));
+  if (!(await agreesToWait(options))) return false;
+  terminal.say(`Waiting up to ${formatDuration(maxWaitMs)} for the change to finish. Press Ctrl-C to stop.`);
+  await interruptible('No switchover was started. Nothing changed.', () => repeatDryRun(session, options));
   return true;
 };
 
 /** A script that did not ask to wait gets an immediate result. */
-const agreesToWait = async ({ wait, yes }: Waiting): Promise<boolean> => {
+const agreesToWait = async ({ wait, yes }: WaitOptions): Promise<boolean> => {
   if (wait) return true;
   if (!yes)
     return /^(y(es)?)?$/i.test(
@@ -51,17 +51,17 @@ const agreesToWait = async ({ wait, yes }: Waiting): Promise<boolean> => {
   return false;
 };
 
-const repeatDryRun = async (session: Session, { region, request }: Waiting): Promise<void> => {
+const repeatDryRun = async (session: Session, { region, request }: WaitOptions): Promise<void> => {
   const deadline = Date.now() + maxWaitMs;
   while (Date.now() < deadline) {
-    await pause(session, betweenDryRunsMs);
+    await pause(session, dryRunIntervalMs);
     const { end } = await runToEnd(session, { region, request: { ...request, dryRun: true } });
-    if (passingIn(end.output).length === 0) return;
+    if (findTransientBlockers(end.output).length === 0) return;
   }
 };
 
 /** Returns a dry run's blockers if all of them may clear with time. */
-const passingIn = (output: unknown): Outcome['objections'] => {
-  const objections = knownParts(Outcome, output)?.objections ?? [];
-  return objections.every(({ guard }) => passing.includes(guard)) ? objections : [];
+const findTransientBlockers = (output: unknown): Outcome['objections'] => {
+  const objections = parseKnownParts(Outcome, output)?.objections ?? [];
+  return objections.every(({ guard }) => transientGuards.includes(guard)) ? objections : [];
 };

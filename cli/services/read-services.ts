@@ -1,11 +1,15 @@
 import { restartJournal } from '../../functions/aws/restart-journal.ts';
-import { regionsWithServices, servicesOf, type WithServices } from '../../functions/contract/ecs-services.ts';
+import { listEcsServices, regionsWithServices, type WithServices } from '../../functions/contract/ecs-services.ts';
 import { variables } from '../../functions/contract/settings.ts';
-import { type PlacedState, type RegionServices, statesIn } from '../../functions/restart/service-state.ts';
+import {
+  listServiceStates,
+  type RegionalServiceState,
+  type RegionServices,
+} from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { highestOf } from '../../functions/state/published-parameter.ts';
-import { askInTime } from '../aws/reach-aws.ts';
+import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import { reconcileVariables } from '../aws/reconcile-variables.ts';
 import type { Session } from '../session.ts';
 
@@ -16,17 +20,21 @@ import type { Session } from '../session.ts';
 export const readServices = (session: Session, cache: WithServices): Promise<readonly RegionServices[]> =>
   Promise.all(
     regionsWithServices(cache).map(async (region) => {
-      const note = await askInTime(session, region, async () => {
+      const note = await callWithTimeout(session, region, async () => {
         const journalTable = (await reconcileVariables(session, region))[variables.journalTable];
         return (await restartJournal(session.world(region, { journalTable })).read())?.note;
       });
-      return { region, services: servicesOf(cache, region), note };
+      return { region, services: listEcsServices(cache, region), note };
     }),
   );
 
 /** Evaluates each service against the highest epoch that any Region has published. */
-export const statesOf = (
+export const evaluateServiceStates = (
   regions: readonly RegionServices[],
   readings: readonly { readonly published: PublishedResult }[],
-): readonly PlacedState[] =>
-  statesIn({ regions, published: highestOf(readings.map((each) => valueIfAnswered(each.published))), now: new Date() });
+): readonly RegionalServiceState[] =>
+  listServiceStates({
+    regions,
+    published: withHighestEpoch(readings.map((each) => valueIfAnswered(each.published))),
+    now: new Date(),
+  });

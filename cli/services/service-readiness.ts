@@ -1,11 +1,11 @@
 import { serviceName, type WithServices } from '../../functions/contract/ecs-services.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
-import { hostIn } from '../../functions/restart/changes.ts';
+import { getRecordedHost } from '../../functions/restart/changes.ts';
 import { isOverdue, type RegionServices } from '../../functions/restart/service-state.ts';
-import { explain } from '../failure.ts';
-import { type Conclusion, checked, findingOf, type LastCheck, type Row } from '../ready/readiness.ts';
+import { explainFailure } from '../failure.ts';
+import { type Conclusion, checkedHeading, type LastCheck, type Row, toDisplayedFinding } from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
-import { placesOf } from '../text.ts';
+import { formatLocations } from '../text.ts';
 import { readServices } from './read-services.ts';
 
 /**
@@ -18,7 +18,7 @@ export interface ServiceReadiness extends LastCheck {
 }
 
 /** Returns one result for each Region in which one of these datastores or caches has services. Never rejects. */
-export const readinessOfServices = async (
+export const readServiceReadiness = async (
   session: Session,
   caches: readonly (readonly [string, WithServices])[],
 ): Promise<readonly ServiceReadiness[]> => {
@@ -36,7 +36,7 @@ export const serviceReadiness = (
 ): ServiceReadiness => {
   const base = { datastore, kind: 'ecsServices', region, checkedAt: undefined, findings: [], isReady: false } as const;
   if (read.outcome === 'dark') return { ...base, failure: 'not responding' };
-  if (read.outcome !== 'answered') return { ...base, failure: explain(read.detail, session.place(region)) };
+  if (read.outcome !== 'answered') return { ...base, failure: explainFailure(read.detail, session.place(region)) };
   const note = read.value;
   const unchecked = services.map(serviceName).filter((name) => note?.services[name]?.findings === undefined);
   if (!note || unchecked.length > 0)
@@ -46,14 +46,15 @@ export const serviceReadiness = (
     };
 
   const findings = services.map(serviceName).flatMap((name) => {
-    const { restart, findings: noted = [] } = { ...note.services[name] };
+    const { restart, findings: recorded = [] } = { ...note.services[name] };
     const stuck = restart?.stuck ? [{ reason: 'RestartStuck', detail: `${name}: ${restart.stuck.detail}` }] : [];
-    return [...stuck, ...noted].map((each) => ({ ...each, isBlocking: isBlocking(each) }));
+    return [...stuck, ...recorded].map((each) => ({ ...each, isBlocking: isBlocking(each) }));
   });
   const found = { ...base, checkedAt: note.checkedAt, findings };
   if (isOverdue(note, now))
     return { ...found, failure: 'Restart has not run recently. Check its log and its schedule' };
-  if (!hostIn(note, datastore)) return { ...found, failure: 'no endpoint has been published in that Region yet' };
+  if (!getRecordedHost(note, datastore))
+    return { ...found, failure: 'no endpoint has been published in that Region yet' };
   return { ...found, isReady: !findings.some((each) => each.isBlocking) };
 };
 
@@ -68,24 +69,24 @@ export const serviceReadinessRow = ({
   const where = `ECS services of ${datastore} in ${region}`;
   if (failure) return { where, state: 'unready', text: failure };
   const shown = findings.map((each) =>
-    findingOf(
+    toDisplayedFinding(
       each,
       `${each.isBlocking ? 'Would not pick up a new endpoint' : 'Warning'}: ${each.reason}: ${each.detail}`,
     ),
   );
-  return { where, ...checked(checkedAt, findings.length === 0), findings: shown };
+  return { where, ...checkedHeading(checkedAt, findings.length === 0), findings: shown };
 };
 
 /**
  * Builds the summary lines of `gdf ready`. They never report "ready" if an application would not pick up a new
  * endpoint. Pure.
  */
-export const withServiceVerdict = (
-  verdicts: readonly Conclusion[],
+export const withServiceSummary = (
+  conclusions: readonly Conclusion[],
   all: readonly ServiceReadiness[],
 ): readonly Conclusion[] => {
-  const places = placesOf(all.filter(({ isReady }) => !isReady));
-  if (!places) return verdicts;
+  const places = formatLocations(all.filter(({ isReady }) => !isReady));
+  if (!places) return conclusions;
   const text = `Not ready: the ECS services of ${places} may not pick up a new endpoint.`;
-  return [...verdicts.filter(({ state }) => state === 'unready'), { state: 'unready', text }];
+  return [...conclusions.filter(({ state }) => state === 'unready'), { state: 'unready', text }];
 };

@@ -1,15 +1,16 @@
 import { serviceName } from '../../functions/contract/ecs-services.ts';
-import { laggingAmong } from '../../functions/paging/lead/groups.ts';
+import { listLaggingServices } from '../../functions/paging/lead/groups.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
-import { lineOf, type PlacedState } from '../../functions/restart/service-state.ts';
-import { ended } from '../../functions/shared/sentence.ts';
+import { formatServiceState, type RegionalServiceState } from '../../functions/restart/service-state.ts';
+import { withFullStop } from '../../functions/shared/sentence.ts';
 import { groupsBy } from '../groups-by.ts';
 import { gdf } from '../programs.ts';
 import { indented, type Line, table, warning } from '../text.ts';
 
 /** The ECS services section of `gdf status`, for both datastores and caches. Every function in this file is pure. */
 
-export const doAllFollow = (services: readonly PlacedState[] = []): boolean => laggingAmong(services).length === 0;
+export const areAllServicesCurrent = (services: readonly RegionalServiceState[] = []): boolean =>
+  listLaggingServices(services).length === 0;
 
 const styles = {
   unchanged: undefined,
@@ -18,10 +19,10 @@ const styles = {
   behind: 'warn',
   unknown: 'warn',
   stuck: 'bad',
-} as const satisfies Record<PlacedState['state'], unknown>;
+} as const satisfies Record<RegionalServiceState['state'], unknown>;
 
 /** Formats a blank line and a table with one row per service. Empty if there are no services. */
-export const serviceLines = (services: readonly PlacedState[] = []): readonly Line[] => {
+export const serviceLines = (services: readonly RegionalServiceState[] = []): readonly Line[] => {
   const rows = services.map((each) => [
     serviceName(each),
     each.region,
@@ -39,20 +40,20 @@ export const serviceLines = (services: readonly PlacedState[] = []): readonly Li
  * The service warnings for an overview. Omits unreachable Regions and restarts in progress, which the overview's
  * headline and rows already show.
  */
-export const serviceWarnings = (services: readonly PlacedState[] = []): readonly Line[] => [
-  ...laggingAmong(services)
+export const serviceWarnings = (services: readonly RegionalServiceState[] = []): readonly Line[] => [
+  ...listLaggingServices(services)
     .filter(({ state }) => state !== 'restarting')
-    .map((each) => ({ text: warningOf(each), style: styles[each.state] })),
+    .map((each) => ({ text: formatWarning(each), style: styles[each.state] })),
   ...findingLines(services),
 ];
 
 /**
  * The cause of `unknown` is in the Region, not the service. Omitting the service name lets one line cover all caches.
  */
-const warningOf = (each: PlacedState): string =>
+const formatWarning = (each: RegionalServiceState): string =>
   each.state === 'unknown'
-    ? `Unknown whether the ECS services in ${each.region} have the current endpoint: ${ended(each.detail)}`
-    : lineOf(each);
+    ? `Unknown whether the ECS services in ${each.region} have the current endpoint: ${withFullStop(each.detail)}`
+    : formatServiceState(each);
 
 /** A hundred services could each have a finding for the `latest` tag. */
 const maxFindings = 5;
@@ -61,7 +62,7 @@ const maxFindings = 5;
  * Lists the problems that would affect the next restart, most severe first. The row of a stuck service already shows
  * its cause.
  */
-const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
+const findingLines = (services: readonly RegionalServiceState[]): readonly Line[] => {
   const found = services
     .flatMap(({ region, state, findings = [] }) =>
       findings
@@ -72,9 +73,9 @@ const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
   const all = groupsBy(found, ({ reason, detail }) => `${reason}: ${detail}`);
   const more = all.length - maxFindings;
   return [
-    ...all.slice(0, maxFindings).map((same): Line => {
-      const [{ reason, detail, blocks }] = same;
-      const regions = same.map(({ region }) => region).join(' and ');
+    ...all.slice(0, maxFindings).map((group): Line => {
+      const [{ reason, detail, blocks }] = group;
+      const regions = group.map(({ region }) => region).join(' and ');
       return { text: `${reason} in ${regions}: ${detail}`, style: blocks ? 'bad' : 'warn' };
     }),
     ...(more > 0 ? [warning(`${gdf} ready shows ${more} more.`)] : []),
@@ -82,5 +83,5 @@ const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
 };
 
 /** Builds the `services` field of the JSON output. Absent if there are no services. */
-export const serviceData = (services: readonly PlacedState[] = []) =>
+export const serviceData = (services: readonly RegionalServiceState[] = []) =>
   services.length === 0 ? undefined : services.map(({ isSilent: _, isIdle: __, ...rest }) => rest);

@@ -1,7 +1,7 @@
-import { lastMovedAt, lostRunMs, probeIntervalMs } from '../../functions/decision/heartbeat.ts';
+import { lastMovedAt, missedInvocationMs, probeIntervalMs } from '../../functions/decision/heartbeat.ts';
 import { quietWindowMs } from '../../functions/decision/replication.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { durationOf } from '../../functions/shared/time.ts';
+import { formatDuration } from '../../functions/shared/time.ts';
 import type { RegionReading } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
@@ -17,7 +17,7 @@ export const isLagCurrent = ({ probe }: RegionReading, { availability, datastore
     availability.state === 'served' &&
     check !== undefined &&
     check.badSince === undefined &&
-    readAt - check.lookedAt <= lostRunMs(probeIntervalMs(datastore)) &&
+    readAt - check.lookedAt <= missedInvocationMs(probeIntervalMs(datastore)) &&
     check.lookedAt - lastMovedAt(check) <= quietWindowMs(datastore)
   );
 };
@@ -30,9 +30,10 @@ export const lagText = (reading: RegionReading, context: Context): string => {
   const check = valueIfAnswered(reading.probe);
   if (reading.probe.outcome !== 'answered') return 'not read';
   if (!check || lastMovedAt(check) === 0) return 'not measured yet';
-  if (!isLagCurrent(reading, context)) return `data last seen ${durationOf(context.readAt - lastMovedAt(check))} ago`;
+  if (!isLagCurrent(reading, context))
+    return `data last seen ${formatDuration(context.readAt - lastMovedAt(check))} ago`;
   const seconds = valueIfAnswered(reading.lag);
-  if (seconds !== undefined) return seconds < 1 ? 'under 1 s' : durationOf(seconds * 1000);
+  if (seconds !== undefined) return seconds < 1 ? 'under 1 s' : formatDuration(seconds * 1000);
   const isEachCurrent = check.shards.every(
     ({ heartbeatMovedAt = 0 }) => check.lookedAt - heartbeatMovedAt <= quietWindowMs(context.datastore),
   );

@@ -1,12 +1,17 @@
-import type { Standing } from '../../functions/contract/journal.ts';
+import type { ActiveAlert } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { recentCheck } from '../../functions/health/signs-of-probes.ts';
+import { recentCheck } from '../../functions/health/probe-signals.ts';
 import { pagesSinceEnd } from '../../functions/paging/outage-log.ts';
-import { detailOf, openProblems } from '../../functions/problems/memory.ts';
-import { isDaily, keepsFromFollowing, rowOf, sectionOf } from '../../functions/problems/problem.ts';
+import { getAlertDetail, openProblems } from '../../functions/problems/memory.ts';
+import {
+  getProblemDefinition,
+  getRunbookHeading,
+  isDaily,
+  keepsFromFollowing,
+} from '../../functions/problems/problem.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { assessAcknowledgement } from '../../functions/state/acknowledgement.ts';
-import { newestPromotion } from '../../functions/state/published-parameter.ts';
+import { latestPromotionTime } from '../../functions/state/published-parameter.ts';
 import { type PagingAlarm, pagingAlarms } from './read-paged.ts';
 import type { RegionReading } from './read-region.ts';
 import type { Status } from './read-status.ts';
@@ -22,20 +27,20 @@ export interface OpenProblem {
 }
 
 /** Lists the open problems and alarms in all Regions, most urgent first. Pure. */
-export const openProblemsIn = (status: Status): readonly OpenProblem[] => [
-  ...pagedProblemsIn(status.regions),
-  ...raisedAlarmsIn(status),
+export const listOpenProblems = (status: Status): readonly OpenProblem[] => [
+  ...listPagedProblems(status.regions),
+  ...listActiveAlarms(status),
 ];
 
-export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] => {
+export const listPagedProblems = (regions: readonly RegionReading[]): readonly OpenProblem[] => {
   const open = regions.flatMap(({ region, memory }) =>
-    openProblems(valueIfAnswered(memory)?.standing).map((one) => ({ ...one, region })),
+    openProblems(valueIfAnswered(memory)?.standing).map((problem) => ({ ...problem, region })),
   );
   return open
-    .toSorted((a, b) => rankOf(a, open) - rankOf(b, open))
-    .map((one) => {
-      const { region, reason, firstSeenAt: since } = one;
-      return { region, reason, detail: detailOf(one), since, section: sectionOf(reason) };
+    .toSorted((a, b) => getRank(a, open) - getRank(b, open))
+    .map((problem) => {
+      const { region, reason, firstSeenAt: since } = problem;
+      return { region, reason, detail: getAlertDetail(problem), since, section: getRunbookHeading(reason) };
     });
 };
 
@@ -43,12 +48,17 @@ export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly Ope
  * Ranks risks to writes first, then current client impact, and then failover blockers. A cause ranks before its
  * symptom.
  */
-const rankOf = (one: Standing, all: readonly Standing[]): number => {
-  const isSymptom = one.reason === 'NotFollowing' && all.some(keepsFromFollowing);
-  return [rowOf(one).afterLoss, !isDaily(one) && !isSymptom, rowOf(one).blocks && !isSymptom, true].findIndex(Boolean);
+const getRank = (problem: ActiveAlert, all: readonly ActiveAlert[]): number => {
+  const isSymptom = problem.reason === 'NotFollowing' && all.some(keepsFromFollowing);
+  return [
+    getProblemDefinition(problem).afterLoss,
+    !isDaily(problem) && !isSymptom,
+    getProblemDefinition(problem).blocks && !isSymptom,
+    true,
+  ].findIndex(Boolean);
 };
 
-export const raisedAlarmsIn = ({ regions, datastore, readAt: now }: Status): readonly OpenProblem[] =>
+export const listActiveAlarms = ({ regions, datastore, readAt: now }: Status): readonly OpenProblem[] =>
   regions.flatMap((reading) =>
     (valueIfAnswered(reading.alarms) ?? [])
       .filter((alarm) => !isOutdated(alarm, recentCheck(reading, { datastore, now })))
@@ -74,9 +84,9 @@ export const regionInOutage = (regions: readonly RegionReading[]): Region | unde
 /** The end of the last failover's cooldown, as Unix time in milliseconds. Undefined if no cooldown is active. Pure. */
 export const cooldownEnd = ({ regions, datastore, readAt }: Status): number | undefined => {
   const published = new Map(regions.map((reading) => [reading.region, reading.published]));
-  const end = (newestPromotion({ published }) ?? 0) + datastore.policy.cooldown * 1000;
+  const end = (latestPromotionTime({ published }) ?? 0) + datastore.policy.cooldown * 1000;
   const acknowledged = new Map(regions.flatMap(({ region, acknowledged: read }) => (read ? [[region, read]] : [])));
   const recordEpoch = { outcome: 'answered', value: undefined } as const;
-  const verdict = assessAcknowledgement({ here: regions[0]?.region ?? '', acknowledged, published, recordEpoch });
-  return end > readAt && !(verdict && 'by' in verdict) ? end : undefined;
+  const assessment = assessAcknowledgement({ here: regions[0]?.region ?? '', acknowledged, published, recordEpoch });
+  return end > readAt && !(assessment && 'by' in assessment) ? end : undefined;
 };

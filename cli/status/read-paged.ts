@@ -1,15 +1,15 @@
 import { monitoring } from '../../functions/aws/monitoring.ts';
-import { type Deployment, namesIn } from '../../functions/contract/deployment.ts';
+import { type Deployment, deploymentNames } from '../../functions/contract/deployment.ts';
 import type { ReconcileMemory } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
-import { journalIn } from '../aws/journal-in.ts';
+import { openRegionJournal } from '../aws/region-journal.ts';
 import type { Session } from '../session.ts';
 
 /** The pages that a Region has sent through its notifier and its alarms. */
-export interface Paged {
+export interface PagedState {
   readonly memory: CallResult<ReconcileMemory | undefined>;
   /** The alarms that are in the ALARM state, identified by their runbook sections. */
   readonly alarms: CallResult<readonly PagingAlarm[]>;
@@ -18,7 +18,7 @@ export interface Paged {
 /** The alarms that keep paging for as long as their cause persists. */
 export const pagingAlarms = {
   'reconcile-failing': {
-    nameOf: (_: string, deployment: Deployment) => namesIn(deployment).operationAlarm('reconcile-failing'),
+    nameOf: (_: string, deployment: Deployment) => deploymentNames(deployment).operationAlarm('reconcile-failing'),
     means: 'Reconcile is failing',
   },
   'probe-ran': { nameOf: names.probeRanAlarm, means: 'health checks are not completing' },
@@ -31,21 +31,21 @@ export const pagingAlarms = {
 export type PagingAlarm = keyof typeof pagingAlarms;
 
 /** Never rejects, and returns within `--timeout`. */
-export const readPaged = async (session: Session, region: Region, name: string): Promise<Paged> => {
+export const readPagedState = async (session: Session, region: Region, name: string): Promise<PagedState> => {
   const all = (Object.keys(pagingAlarms) as PagingAlarm[]).map((alarm) => ({
     alarm,
     alarmName: pagingAlarms[alarm].nameOf(name, session.config),
   }));
   const alarmNames = all.map(({ alarmName }) => alarmName);
   const [memory, read] = await Promise.all([
-    session.inTime(
+    session.withTimeout(
       region,
-      attempt(async () => (await journalIn(session, region)).readReconcile(name)),
+      attempt(async () => (await openRegionJournal(session, region)).readReconcile(name)),
     ),
-    session.inTime(region, monitoring(session.world(region)).readAlarms(region, alarmNames)),
+    session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, alarmNames)),
   ]);
   if (read.outcome !== 'answered') return { memory, alarms: read };
-  const raised = read.value.flatMap((each) => (each.state === 'ALARM' ? each.name : []));
-  const value = all.flatMap(({ alarm, alarmName }) => (raised.includes(alarmName) ? alarm : []));
+  const firing = read.value.flatMap((each) => (each.state === 'ALARM' ? each.name : []));
+  const value = all.flatMap(({ alarm, alarmName }) => (firing.includes(alarmName) ? alarm : []));
   return { memory, alarms: { outcome: 'answered', value } };
 };

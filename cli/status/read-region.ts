@@ -1,96 +1,105 @@
 import { monitoring } from '../../functions/aws/monitoring.ts';
 import { parameters } from '../../functions/aws/parameters.ts';
-import { topologyAskedOnce } from '../../functions/aws/topology.ts';
+import { singleAttemptTopology } from '../../functions/aws/topology.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
-import { groupIdIn } from '../../functions/contract/config-regions.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { getReplicationGroupId } from '../../functions/contract/config-regions.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { ReconcileMemory } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { RegionReport } from '../../functions/health/signs-of-probes.ts';
+import type { RegionReport } from '../../functions/health/probe-signals.ts';
 import type { CallResult, Parameter } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { refuted } from '../../functions/state/published-parameter.ts';
+import { markRefuted } from '../../functions/state/published-parameter.ts';
 import { hasOtherEndpoints } from '../../functions/state/reported-endpoints.ts';
-import { journalIn } from '../aws/journal-in.ts';
-import { type Deployed, readDeployed } from '../deployed.ts';
-import { automationKnown, type Known } from '../operator/switch-text.ts';
+import { openRegionJournal } from '../aws/region-journal.ts';
+import { type DeployedState, readDeployed } from '../deployed.ts';
+import { type DisplayedAutomation, getDisplayedAutomation } from '../operator/switch-text.ts';
 import type { Session } from '../session.ts';
-import { type Paged, readPaged } from './read-paged.ts';
+import { type PagedState, readPagedState } from './read-paged.ts';
 
 /** One Region's report on write availability. */
 interface Report extends RegionReport {
-  readonly deployed?: CallResult<Deployed>;
+  readonly deployed?: CallResult<DeployedState>;
 }
 
 /** A datastore's state as reported by one Region. Each read can fail independently. */
-export interface RegionReading extends Report, Paged {
-  readonly automation: Known;
+export interface RegionReading extends Report, PagedState {
+  readonly automation: DisplayedAutomation;
   readonly switch?: Parameter | undefined;
   readonly acknowledged?: CallResult<Parameter | undefined>;
   /** The AWS GlobalDatastoreReplicationLag metric, in seconds. */
   readonly lag: CallResult<number | undefined>;
 }
 
-interface DatastoreIn {
+interface RegionalDatastore {
   readonly region: Region;
   readonly name: string;
   readonly datastore: Datastore;
 }
 
 /** Reads all state from one Region concurrently. Read-only, never rejects, and returns within `--timeout`. */
-export const readRegion = async (session: Session, subject: DatastoreIn): Promise<RegionReading> => {
+export const readRegion = async (session: Session, subject: RegionalDatastore): Promise<RegionReading> => {
   const { region, name, datastore } = subject;
-  const read = (parameter: string) => session.inTime(region, parameters(session.world(region)).read(region, parameter));
-  const [report, paged, flag, acknowledged, lag] = await Promise.all([
+  const read = (parameter: string) =>
+    session.withTimeout(region, parameters(session.world(region)).read(region, parameter));
+  const [report, paged, switchRead, acknowledged, lag] = await Promise.all([
     readReport(session, subject),
-    readPaged(session, region, name),
-    read(namesIn(session.config).switchParameter(name)),
-    read(namesIn(session.config).acknowledgedParameter(name)),
-    session.inTime(region, readLag(session, { region, replicationGroupId: groupIdIn(datastore, region) })),
+    readPagedState(session, region, name),
+    read(deploymentNames(session.config).switchParameter(name)),
+    read(deploymentNames(session.config).acknowledgedParameter(name)),
+    session.withTimeout(
+      region,
+      readLag(session, { region, replicationGroupId: getReplicationGroupId(datastore, region) }),
+    ),
   ]);
   const configured = valueIfAnswered(report.deployed)?.automation;
-  const automation = automationKnown({ configured, read: flag }, Date.now());
-  return { ...report, ...paged, automation, switch: valueIfAnswered(flag), acknowledged, lag };
+  const automation = getDisplayedAutomation({ configured, read: switchRead }, Date.now());
+  return { ...report, ...paged, automation, switch: valueIfAnswered(switchRead), acknowledged, lag };
 };
 
-/** The subset of `readRegion` that determines write availability. `inTime` applies a timeout to each call. */
+/** The subset of `readRegion` that determines write availability. `withTimeout` applies a timeout to each call. */
 export const readReport = async (
   session: Session,
-  { region, name, datastore, inTime = session.inTime }: DatastoreIn & Partial<Pick<Session, 'inTime'>>,
+  {
+    region,
+    name,
+    datastore,
+    withTimeout = session.withTimeout,
+  }: RegionalDatastore & Partial<Pick<Session, 'withTimeout'>>,
 ): Promise<Report> => {
   const world = session.world(region);
-  const inRegion = <T>(asked: Promise<CallResult<T>>): Promise<CallResult<T>> => inTime(region, asked);
-  const journal = journalIn(session, region);
+  const inRegion = <T>(call: Promise<CallResult<T>>): Promise<CallResult<T>> => withTimeout(region, call);
+  const journal = openRegionJournal(session, region);
   const [group, stored, probe, incident, memory, deployed] = await Promise.all([
-    inRegion(topologyAskedOnce(world).readGroup(region, datastore.globalReplicationGroupId)),
+    inRegion(singleAttemptTopology(world).readGroup(region, datastore.globalReplicationGroupId)),
     inRegion(readPublishedIn({ parameters: parameters(world) }, { region, name })),
     inRegion(attempt(async () => (await journal).readProbe(name))),
     inRegion(attempt(async () => (await journal).readIncident(name))),
     inRegion(attempt(async () => (await journal).readReconcile(name))),
     inRegion(readDeployed(session, region, name)),
   ]);
-  const published = unlessEdited(stored, valueIfAnswered(memory)?.reported);
+  const published = discardIfEdited(stored, valueIfAnswered(memory)?.reported);
   return { region, group, published, deployed, probe, incident };
 };
 
 /**
  * A parameter that points to an unknown host says nothing about the datastore, and advice must never repeat that host.
  */
-const unlessEdited = (published: PublishedResult, reported: ReconcileMemory['reported']): PublishedResult => {
+const discardIfEdited = (published: PublishedResult, reported: ReconcileMemory['reported']): PublishedResult => {
   const parameter = valueIfAnswered(published);
-  return parameter && hasOtherEndpoints(parameter, reported) ? refuted(parameter) : published;
+  return parameter && hasOtherEndpoints(parameter, reported) ? markRefuted(parameter) : published;
 };
 
 /** Returns the datastore with its deployed profile, which determines the maximum age of a check. Pure. */
-export const asDeployed = (inFile: Datastore, reports: readonly Report[]): Datastore => {
-  const [profile = inFile.profile] = reports.flatMap(({ deployed }) => valueIfAnswered(deployed)?.profile ?? []);
-  return { ...inFile, profile };
+export const withDeployedProfile = (configured: Datastore, reports: readonly Report[]): Datastore => {
+  const [profile = configured.profile] = reports.flatMap(({ deployed }) => valueIfAnswered(deployed)?.profile ?? []);
+  return { ...configured, profile };
 };
 
 /** The role that a Region reports for itself. */
-export const roleOf = ({ region, group }: RegionReading) =>
+export const getReportedRole = ({ region, group }: RegionReading) =>
   valueIfAnswered(group)?.members.find((member) => member.region === region)?.role;
 
 const readLag = async (
@@ -98,7 +107,7 @@ const readLag = async (
   { region, replicationGroupId }: { readonly region: Region; readonly replicationGroupId: string },
 ): Promise<CallResult<number | undefined>> => {
   const world = session.world(region);
-  const member = await topologyAskedOnce(world).readMember(region, replicationGroupId);
+  const member = await singleAttemptTopology(world).readMember(region, replicationGroupId);
   return member.outcome === 'answered'
     ? monitoring(world).readReplicationLag(valueIfAnswered(member)?.nodes ?? [])
     : member;
@@ -107,6 +116,6 @@ const readLag = async (
 type Read = CallResult<unknown>;
 
 /** Whether both ElastiCache and Parameter Store are unreachable in a Region of a datastore or cache. Pure. */
-export const isSilent = (
+export const isRegionUnreachable = (
   read: Record<'published', Read> & (Record<'group', Read> | Record<'cluster', Read>),
 ): boolean => ('group' in read ? read.group : read.cluster).outcome === 'dark' && read.published.outcome === 'dark';

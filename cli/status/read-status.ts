@@ -3,19 +3,19 @@ import type { Datastore } from '../../functions/contract/config.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Availability } from '../../functions/health/availability.ts';
-import { lastIntentIn } from '../../functions/health/signs-of-probes.ts';
+import { findLatestIntent } from '../../functions/health/probe-signals.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import type { PlacedState } from '../../functions/restart/service-state.ts';
+import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/shared/epoch.ts';
-import { highestOf, isHostOf } from '../../functions/state/published-parameter.ts';
+import { isHostOf, withHighestEpoch } from '../../functions/state/published-parameter.ts';
 import { readDnsTarget } from '../aws/dns-target.ts';
-import { readServices, statesOf } from '../services/read-services.ts';
+import { type RunningGameDay, readGameDay } from '../in-progress/game-day.ts';
+import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 import type { Session } from '../session.ts';
 import { type FlagReading, readFlag } from '../takeover/flag-status.ts';
-import { type RunningGameDay, readGameDay } from '../under-way/game-day.ts';
-import { asDeployed, type RegionReading, readRegion } from './read-region.ts';
-import { storedVerdict } from './stored-verdict.ts';
+import { type RegionReading, readRegion, withDeployedProfile } from './read-region.ts';
+import { evaluateStoredAvailability } from './stored-availability.ts';
 
 /** A datastore's state as reported by all of its Regions. */
 export interface Status {
@@ -30,60 +30,60 @@ export interface Status {
   readonly gameDay?: RunningGameDay | undefined;
   /** The client alarms that are in the ALARM state. A test write can succeed while applications are locked out. */
   readonly firing?: Datastore['clientAlarms'];
-  readonly services?: readonly PlacedState[];
+  readonly services?: readonly RegionalServiceState[];
   /** The last primary change in the journals, or the Region that recorded it if that Region is not responding. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }
 
 /** Reads a datastore's state from all of its Regions concurrently. Read-only, and never rejects. */
-export const readStatus = async (session: Session, name: string, inFile: Datastore): Promise<Status> => {
-  const { dns, replicationGroups } = inFile;
+export const readStatus = async (session: Session, name: string, configured: Datastore): Promise<Status> => {
+  const { dns, replicationGroups } = configured;
   const members = Object.keys(replicationGroups);
   const [regions, record, flag, gameDay, firing, services] = await Promise.all([
-    Promise.all(members.map((region) => readRegion(session, { region, name, datastore: inFile }))),
+    Promise.all(members.map((region) => readRegion(session, { region, name, datastore: configured }))),
     dns === 'none' ? undefined : readDnsTarget(session, dns),
-    readFlag(session, name, inFile),
-    readGameDay(session, [name, inFile]),
-    readFiring(session, inFile),
-    readServices(session, inFile),
+    readFlag(session, name, configured),
+    readGameDay(session, [name, configured]),
+    readFiringAlarms(session, configured),
+    readServices(session, configured),
   ]);
   const readAt = Date.now();
-  const datastore = asDeployed(inFile, regions);
+  const datastore = withDeployedProfile(configured, regions);
   return {
     name,
     datastore,
     readAt,
     regions,
-    availability: storedVerdict({ datastore, regions, readAt }),
+    availability: evaluateStoredAvailability({ datastore, regions, readAt }),
     ...(record && { record }),
     flag,
     gameDay: valueIfAnswered(gameDay),
     firing,
-    services: statesOf(services, regions),
-    lastChange: lastChangeIn(regions),
+    services: evaluateServiceStates(services, regions),
+    lastChange: findLastChange(regions),
   };
 };
 
-const readFiring = async (session: Session, { clientAlarms }: Datastore): Promise<Datastore['clientAlarms']> => {
+const readFiringAlarms = async (session: Session, { clientAlarms }: Datastore): Promise<Datastore['clientAlarms']> => {
   const read = clientAlarms.map(async (alarm) => {
     const { region, name } = alarm;
-    const found = await session.inTime(region, monitoring(session.world(region)).readAlarms(region, [name]));
+    const found = await session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, [name]));
     return valueIfAnswered(found)?.[0]?.state === 'ALARM' ? [alarm] : [];
   });
   return (await Promise.all(read)).flat();
 };
 
-const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] => {
-  const noted = lastIntentIn(regions);
-  const published = highestOf(regions.map((reading) => valueIfAnswered(reading.published)))?.epoch;
-  if (published === undefined || (noted && compareEpochs(noted.epoch, published) >= 0)) return noted;
+const findLastChange = (regions: readonly RegionReading[]): Status['lastChange'] => {
+  const recorded = findLatestIntent(regions);
+  const published = withHighestEpoch(regions.map((reading) => valueIfAnswered(reading.published)))?.epoch;
+  if (published === undefined || (recorded && compareEpochs(recorded.epoch, published) >= 0)) return recorded;
   const isUnread = regions.some(
     ({ region, incident }) => region === published.region && incident.outcome !== 'answered',
   );
-  return isUnread ? { unreadIn: published.region } : noted;
+  return isUnread ? { unreadIn: published.region } : recorded;
 };
 
 /** Finds the Region whose published endpoint has this host. */
-export const regionBehind = (host: string | undefined, regions: readonly RegionReading[]): string | undefined =>
+export const findRegionByHost = (host: string | undefined, regions: readonly RegionReading[]): string | undefined =>
   regions.flatMap(({ published }) => valueIfAnswered(published) ?? []).find((parameter) => isHostOf(parameter, host))
     ?.primaryRegion;

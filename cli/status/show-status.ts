@@ -1,18 +1,18 @@
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { cacheStatusData, cacheStatusLines, isCacheWell } from '../caches/cache-status.ts';
-import { subjectsNamed } from '../caches/read-cache.ts';
+import { cacheStatusData, cacheStatusLines, isCacheHealthy } from '../caches/cache-status.ts';
+import { selectSubjects } from '../caches/read-cache.ts';
 import { readCaches } from '../caches/read-caches.ts';
-import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
-import { type Readings, uncountedCaches } from '../overview/frame.ts';
+import { assertValidCredentials, explainRejections } from '../failure.ts';
+import { ignoredCachesWarning, type Readings } from '../overview/frame.ts';
 import { statusOverview } from '../overview/status-overview.ts';
-import { doAllFollow, serviceData } from '../services/service-status.ts';
+import { areAllServicesCurrent, serviceData } from '../services/service-status.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { canAllWrite } from './clients.ts';
 import { isLagCurrent } from './lag.ts';
-import { openProblemsIn } from './open-problems.ts';
-import { type RegionReading, roleOf } from './read-region.ts';
+import { listOpenProblems } from './open-problems.ts';
+import { getReportedRole, type RegionReading } from './read-region.ts';
 import { readStatus, type Status } from './read-status.ts';
 import { statusLines } from './status-lines.ts';
 
@@ -25,28 +25,29 @@ export const showStatus = async (
   name: string | undefined,
 ): Promise<() => Promise<number>> => {
   const session = await openSession(connection);
-  const { datastores, caches } = subjectsNamed(session.config, name, connection);
+  const { datastores, caches } = selectSubjects(session.config, name, connection);
   return async () => {
-    const [found, { readings, failures }] = await Promise.all([
+    const [statuses, { readings, failures }] = await Promise.all([
       Promise.all(datastores.map(([each, datastore]) => readStatus(session, each, datastore))),
       readCaches(session, caches),
     ]);
-    refuseBadCredentials(
+    assertValidCredentials(
       session,
-      found.flatMap(({ regions }) => regions.map(({ region, group }) => [region, group] as const)),
+      statuses.flatMap(({ regions }) => regions.map(({ region, group }) => [region, group] as const)),
     );
     if (connection.watch) terminal.clear(...session.notices);
-    if (connection.output === 'json') terminal.printData([...found.map(statusData), ...readings.map(cacheStatusData)]);
-    else terminal.print(...linesFor({ datastores: found, caches: readings }, session));
-    terminal.say(...new Set([...found.flatMap((status) => failuresIn(session, status)), ...failures]));
-    const areCachesWell = readings.every(isCacheWell);
-    if (!found.every(isWell) || (caches.doCount && !areCachesWell)) return 1;
-    if (!areCachesWell) terminal.print(uncountedCaches);
+    if (connection.output === 'json')
+      terminal.printData([...statuses.map(statusData), ...readings.map(cacheStatusData)]);
+    else terminal.print(...formatStatus({ datastores: statuses, caches: readings }, session));
+    terminal.say(...new Set([...statuses.flatMap((status) => describeFailures(session, status)), ...failures]));
+    const areCachesHealthy = readings.every(isCacheHealthy);
+    if (!statuses.every(isHealthy) || (caches.doCount && !areCachesHealthy)) return 1;
+    if (!areCachesHealthy) terminal.print(ignoredCachesWarning);
     return 0;
   };
 };
 
-const linesFor = ({ datastores, caches }: Readings, session: Session): readonly Line[] =>
+const formatStatus = ({ datastores, caches }: Readings, session: Session): readonly Line[] =>
   datastores.length + caches.length > 1
     ? statusOverview({ datastores, caches }, session)
     : [
@@ -54,15 +55,15 @@ const linesFor = ({ datastores, caches }: Readings, session: Session): readonly 
         ...caches.flatMap((each) => cacheStatusLines(each, session.flags)),
       ];
 
-const isWell = (status: Status): boolean => canAllWrite(status) && doAllFollow(status.services);
+const isHealthy = (status: Status): boolean => canAllWrite(status) && areAllServicesCurrent(status.services);
 
 /** Explains the failed reads. An unreachable Region is omitted, because its row already shows that. */
-const failuresIn = ({ place }: Session, { regions, record, flag }: Status): readonly string[] => [
+const describeFailures = ({ place }: Session, { regions, record, flag }: Status): readonly string[] => [
   ...regions.flatMap(({ region, group, published, deployed, probe, incident, lag, alarms }) =>
-    refusalsAmong([group, published, deployed, probe, incident, lag, alarms], place(region)),
+    explainRejections([group, published, deployed, probe, incident, lag, alarms], place(region)),
   ),
-  ...refusalsAmong([record], place('Route 53')),
-  ...(flag ? refusalsAmong([flag.isRaised], place(flag.refuge)) : []),
+  ...explainRejections([record], place('Route 53')),
+  ...(flag ? explainRejections([flag.isRaised], place(flag.refuge)) : []),
 ];
 
 /** Builds a datastore's status as JSON. */
@@ -72,13 +73,13 @@ const statusData = (status: Status) => {
     datastore: name,
     readAt: new Date(readAt).toISOString(),
     clients: { ...availability, writer: undefined },
-    canAllWrite: isWell(status),
+    canAllWrite: isHealthy(status),
     services: serviceData(status.services),
     regions: regions.map((reading) => regionData(reading, status)),
     record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),
     flag: status.flag,
     lastChange,
-    problems: openProblemsIn(status).map(({ section: _, ...problem }) => problem),
+    problems: listOpenProblems(status).map(({ section: _, ...problem }) => problem),
   };
 };
 
@@ -87,7 +88,7 @@ const regionData = (reading: RegionReading, status: Status) => {
   const isCurrent = isLagCurrent(reading, status);
   return {
     region,
-    role: roleOf(reading),
+    role: getReportedRole(reading),
     ...(group.outcome !== 'answered' && { failure: { outcome: group.outcome, detail: group.detail } }),
     status: valueIfAnswered(group)?.status,
     replicationLagSeconds: isCurrent ? valueIfAnswered(lag) : undefined,

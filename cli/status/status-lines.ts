@@ -1,40 +1,42 @@
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
-import { deadlineOf } from '../../functions/paging/deadline.ts';
+import { getApprovalDeadline } from '../../functions/paging/deadline.ts';
 import { gameDayLines } from '../../functions/paging/lead/game-day.ts';
 import type { Lead } from '../../functions/paging/lead/lead.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { pendingQuestion } from '../../functions/reconcile/question.ts';
+import { getPendingApproval } from '../../functions/reconcile/approval-request.ts';
 import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { sameEpoch } from '../../functions/shared/epoch.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
-import { whereToRead } from '../audience.ts';
-import { onOtherConfiguration } from '../deployed.ts';
+import { describeConfigDrift } from '../deployed.ts';
+import { runbookReference } from '../format-advice.ts';
+import { gameDayLine } from '../in-progress/game-day.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { serviceLines } from '../services/service-status.ts';
 import { flagText } from '../takeover/flag-status.ts';
 import { columns, indented, type Line, type Piece, table, timeText, warning } from '../text.ts';
-import { gameDayLine } from '../under-way/game-day.ts';
-import { highestPublishedIn, primariesIn, verdictOf } from './clients.ts';
+import { evaluateDatastoreClients, getHighestPublished, listSelfReportedPrimaries } from './clients.ts';
+import { buildStatusHeadline, formatHeadline } from './headline.ts';
 import { lagText } from './lag.ts';
-import { leadLines, statusLead } from './lead.ts';
-import { cooldownEnd, openProblemsIn } from './open-problems.ts';
-import { isSilent, type RegionReading, roleOf } from './read-region.ts';
-import { regionBehind, type Status } from './read-status.ts';
-import { type Hints, todoOf } from './todo.ts';
+import { describeNextStep, type Hints } from './next-step.ts';
+import { cooldownEnd, listOpenProblems } from './open-problems.ts';
+import { getReportedRole, isRegionUnreachable, type RegionReading } from './read-region.ts';
+import { findRegionByHost, type Status } from './read-status.ts';
 
 type Row = readonly Piece[];
 
 /** Formats a datastore's status: write availability, recommended actions, and one line per Region. Pure. */
 export const statusLines = (status: Status, hints: Hints): readonly Line[] => [
-  ...leadLines(status.name, leadOfStatus(status, hints), hints.config),
+  ...formatHeadline(status.name, buildDatastoreHeadline(status, hints), hints.config),
   ...detailLines(status, hints),
   ...serviceLines(status.services),
 ];
 
 /** The lines between the headline and the services. The overview repeats any text that is styled as a warning. Pure. */
 export const detailLines = (status: Status, hints: Hints): readonly Line[] => [
-  ...[...onGameDay(status), ...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
+  ...[...gameDayWarnings(status), ...roleWarnings(status), ...deploymentWarnings(status)].map((text) =>
+    indented(warning(text)),
+  ),
   '',
   ...table(
     ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'],
@@ -53,26 +55,26 @@ export const detailLines = (status: Status, hints: Hints): readonly Line[] => [
 ];
 
 /** Builds the headline of a datastore's status. Pure. */
-export const leadOfStatus = (status: Status, hints: Hints): Lead => {
-  const inUse = highestPublishedIn(status.regions)?.primaryRegion;
-  const found = { clients: verdictOf(status), todos: [todoOf(status, hints) ?? []].flat() };
-  return statusLead(found, { ...status, cache: status.datastore, inUse, canSwitchOver: true }, hints);
+export const buildDatastoreHeadline = (status: Status, hints: Hints): Lead => {
+  const inUse = getHighestPublished(status.regions)?.primaryRegion;
+  const found = { clients: evaluateDatastoreClients(status), todos: [describeNextStep(status, hints) ?? []].flat() };
+  return buildStatusHeadline(found, { ...status, cache: status.datastore, inUse, canSwitchOver: true }, hints);
 };
 
-const onGameDay = ({ regions, readAt, gameDay }: Status): readonly string[] => [
+const gameDayWarnings = ({ regions, readAt, gameDay }: Status): readonly string[] => [
   ...regions.flatMap(({ incident }) => gameDayLines(valueIfAnswered(incident)?.gameDayPause, readAt)),
   ...(gameDay ? [gameDayLine(gameDay, readAt)] : []),
 ];
 
-const onPrimaries = (status: Status): readonly string[] => {
-  const primaries = primariesIn(status);
-  const shown = status.regions.flatMap((reading) => (roleOf(reading) === 'PRIMARY' ? reading.region : []));
-  const ahead = primaries.find((region) => !shown.includes(region));
+const roleWarnings = (status: Status): readonly string[] => {
+  const primaries = listSelfReportedPrimaries(status);
+  const reported = status.regions.flatMap((reading) => (getReportedRole(reading) === 'PRIMARY' ? reading.region : []));
+  const ahead = primaries.find((region) => !reported.includes(region));
   if (ahead)
     return [
       `${ahead} has been promoted, but ElastiCache does not report the new roles yet. The other Regions will update their parameters when it does.`,
     ];
-  const behind = shown.find((region) => !primaries.includes(region));
+  const behind = reported.find((region) => !primaries.includes(region));
   if (behind) return [`ElastiCache in ${behind} does not report the switchover yet. This is normal for a few seconds.`];
   return primaries.length < 2
     ? []
@@ -80,53 +82,56 @@ const onPrimaries = (status: Status): readonly string[] => {
 };
 
 /** Describes how the local file differs from the deployed configuration. */
-const onDeployment = ({ name, datastore, regions }: Status): readonly string[] => {
-  const where = (applies: (deployed: ReturnType<typeof deployedIn>) => boolean | undefined): readonly string[] =>
-    regions.flatMap((reading) => (applies(deployedIn(reading)) ? reading.region : []));
-  const missing = where((deployed) => deployed?.isMissing);
+const deploymentWarnings = ({ name, datastore, regions }: Status): readonly string[] => {
+  const filterRegions = (
+    applies: (deployed: ReturnType<typeof getDeployed>) => boolean | undefined,
+  ): readonly string[] => regions.flatMap((reading) => (applies(getDeployed(reading)) ? reading.region : []));
+  const missing = filterRegions((deployed) => deployed?.isMissing);
   if (missing.length > 0)
     return [`${name} is in your configuration file but is not deployed in ${missing.join(' and ')}.`];
-  const inFile = datastore.policy.automation;
-  const otherMode = where((deployed) => deployed?.automation !== undefined && deployed.automation !== inFile);
+  const configuredMode = datastore.policy.automation;
+  const otherMode = filterRegions(
+    (deployed) => deployed?.automation !== undefined && deployed.automation !== configuredMode,
+  );
   if (otherMode.length > 0)
     return [
-      `${onOtherConfiguration(otherMode)} The file sets automation to ${inFile}, but the deployed setting applies.`,
+      `${describeConfigDrift(otherMode)} The file sets automation to ${configuredMode}, but the deployed setting applies.`,
     ];
-  const other = where((deployed) => deployed?.isOther);
-  return other.length > 0 ? [onOtherConfiguration(other)] : [];
+  const other = filterRegions((deployed) => deployed?.isOther);
+  return other.length > 0 ? [describeConfigDrift(other)] : [];
 };
 
-const deployedIn = ({ deployed }: RegionReading) => valueIfAnswered(deployed);
+const getDeployed = ({ deployed }: RegionReading) => valueIfAnswered(deployed);
 
 const regionRow = (reading: RegionReading, status: Status): Row => {
   const { region } = reading;
-  if (isSilent(reading)) return [region, { text: 'not responding', style: 'bad' }];
-  const isReplica = roleOf(reading) === 'SECONDARY' && !primariesIn(status).includes(region);
+  if (isRegionUnreachable(reading)) return [region, { text: 'not responding', style: 'bad' }];
+  const isReplica = getReportedRole(reading) === 'SECONDARY' && !listSelfReportedPrimaries(status).includes(region);
   const lag = isReplica ? lagText(reading, status) : '';
   return [region, roleCell(reading, status), lag, parameterCell(reading, status), automationCell(reading)];
 };
 
 /** The cause of a failure is too long for a cell, so it is explained below the table. */
-const unread = (result: Exclude<CallResult<unknown>, { outcome: 'answered' }>): Piece =>
+const unreadCell = (result: Exclude<CallResult<unknown>, { outcome: 'answered' }>): Piece =>
   warning(isDenial(result.code) ? 'not read: access denied' : 'not read');
 
 const roleCell = (reading: RegionReading, status: Status): Piece => {
   const { region, group, published } = reading;
-  const role = roleOf(reading);
-  const trueRole = primariesIn(status).includes(region) ? 'PRIMARY' : 'SECONDARY';
+  const role = getReportedRole(reading);
+  const trueRole = listSelfReportedPrimaries(status).includes(region) ? 'PRIMARY' : 'SECONDARY';
   if ((role === 'PRIMARY' || role === 'SECONDARY') && role !== trueRole) return warning(`${role}, outdated`);
   if (role !== undefined) return { text: role, style: role === 'PRIMARY' ? 'strong' : undefined };
   // A cluster that has left its Global Datastore may no longer be able to find it.
-  const isAlone = valueIfAnswered(published)?.separated && valueIfAnswered(published)?.primaryRegion === region;
-  return group.outcome === 'answered' || isAlone ? warning('not a member') : unread(group);
+  const isStandalone = valueIfAnswered(published)?.separated && valueIfAnswered(published)?.primaryRegion === region;
+  return group.outcome === 'answered' || isStandalone ? warning('not a member') : unreadCell(group);
 };
 
 const parameterCell = ({ published }: RegionReading, { regions }: Status): Piece => {
-  if (published.outcome !== 'answered') return isGarbled(published) ? warning('not valid') : unread(published);
+  if (published.outcome !== 'answered') return isGarbled(published) ? warning('not valid') : unreadCell(published);
   if (published.value === undefined) return warning('nothing yet');
   const { primaryRegion, epoch, separated } = published.value;
   const text = `${primaryRegion} (epoch ${epoch.counter}${separated ? ', separated' : ''})`;
-  return sameEpoch(epoch, highestPublishedIn(regions)?.epoch) ? text : warning(`${text}, outdated`);
+  return sameEpoch(epoch, getHighestPublished(regions)?.epoch) ? text : warning(`${text}, outdated`);
 };
 
 const automationCell = ({ automation: { automation } }: RegionReading): Piece => {
@@ -137,9 +142,9 @@ const automationCell = ({ automation: { automation } }: RegionReading): Piece =>
 
 const recordRow = ({ datastore: { dns }, record, regions }: Status): readonly Row[] => {
   if (dns === 'none' || record === undefined) return [];
-  if (record.outcome !== 'answered') return [['DNS record', unread(record)]];
+  if (record.outcome !== 'answered') return [['DNS record', unreadCell(record)]];
   if (record.value === undefined) return [['DNS record', `${dns.record} does not exist`]];
-  const region = regionBehind(record.value, regions);
+  const region = findRegionByHost(record.value, regions);
   return [['DNS record', `${dns.record} points to ${record.value}${region ? ` (${region})` : ''}`]];
 };
 
@@ -150,9 +155,9 @@ const switchRows = ({ regions, readAt }: Status): readonly Row[] => {
   const switches = regions.flatMap(({ region, switch: parameter }) =>
     parameter ? { region, text: switchText(parameter, readAt) } : [],
   );
-  return [...Map.groupBy(switches, ({ text }) => text)].map(([text, those]) => [
+  return [...Map.groupBy(switches, ({ text }) => text)].map(([text, group]) => [
     'switch',
-    `in ${those.map(({ region }) => region).join(' and ')}: ${text}`,
+    `in ${group.map(({ region }) => region).join(' and ')}: ${text}`,
   ]);
 };
 
@@ -182,12 +187,12 @@ const cooldownRow = (status: Status): readonly Row[] => {
 };
 
 const problemRows = (status: Status, { config }: Hints): readonly Row[] =>
-  openProblemsIn(status).flatMap(({ region, reason, detail, since, section }) => [
+  listOpenProblems(status).flatMap(({ region, reason, detail, since, section }) => [
     [
       'problem',
       warning(`${reason} in ${region}${since ? `, since ${timeText(since, status.readAt)}` : ''}: ${detail}`),
     ],
-    ['', { text: whereToRead(config, section), style: 'dim' }],
+    ['', { text: runbookReference(config, section), style: 'dim' }],
   ]);
 
 /** Lists the outages, runs and approval requests that are in progress. */
@@ -197,16 +202,16 @@ const openRows = (status: Status): readonly Row[] =>
     const { claim, outage, gameDayPause, approval: last } = valueIfAnswered(incident) ?? {};
     // The journal also records an outage after a delayed check.
     const isOutage = outage !== undefined && (outage.told.length > 0 || availability.state === 'unserved');
-    const approval = incident.outcome === 'answered' && pendingQuestion(incident.value, readAt);
-    const isLasting = isOutage && outage.servedSince === undefined;
-    const declinedAt = isLasting && last?.declinedAt && last.declinedAt >= outage.since ? last.declinedAt : undefined;
+    const approval = incident.outcome === 'answered' && getPendingApproval(incident.value, readAt);
+    const isOngoing = isOutage && outage.servedSince === undefined;
+    const declinedAt = isOngoing && last?.declinedAt && last.declinedAt >= outage.since ? last.declinedAt : undefined;
     return [
       ...(isOutage ? [['outage', outageText(outage, { ...status, region })]] : []),
       ...(claim
         ? [['run', `${claim.owner.split(':').at(-1)} in ${region}, since ${timeText(claim.since, readAt)}`]]
         : []),
       ...(approval
-        ? [['approval', `pending until ${timeText(deadlineOf(approval, gameDayPause, readAt), readAt)}`]]
+        ? [['approval', `pending until ${timeText(getApprovalDeadline(approval, gameDayPause, readAt), readAt)}`]]
         : []),
       ...(declinedAt ? [['approval', warning(`declined in ${region} at ${timeText(declinedAt, readAt)}`)]] : []),
     ];
@@ -217,11 +222,11 @@ const outageText = (
   { since, servedSince, servedBefore, downSince }: NonNullable<Incident['outage']>,
   { region, availability, readAt }: Pick<Status, 'availability' | 'readAt'> & { readonly region: string },
 ): string => {
-  const begin = timeText(since, readAt);
-  if (servedSince !== undefined) return `from ${begin} to ${timeText(servedSince, readAt)}, seen in ${region}`;
+  const start = timeText(since, readAt);
+  if (servedSince !== undefined) return `from ${start} to ${timeText(servedSince, readAt)}, seen in ${region}`;
   if (servedBefore && downSince)
-    return `from ${begin} to ${timeText(servedBefore, readAt)}, seen in ${region}; a check failed again at ${timeText(downSince, readAt)}`;
+    return `from ${start} to ${timeText(servedBefore, readAt)}, seen in ${region}; a check failed again at ${timeText(downSince, readAt)}`;
   return availability.state === 'served'
-    ? `began ${begin}; ${region} has not recorded its end yet`
-    : `since ${begin}, seen in ${region}`;
+    ? `began ${start}; ${region} has not recorded its end yet`
+    : `since ${start}, seen in ${region}`;
 };

@@ -2,7 +2,7 @@ import { flags } from '../../functions/aws/flags.ts';
 import type { Availability } from '../../functions/contract/availability.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { takeoverOf } from '../../functions/contract/takeover.ts';
+import { getTakeover } from '../../functions/contract/takeover.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Session } from '../session.ts';
@@ -23,14 +23,14 @@ export const readFlag = async (
   name: string,
   datastore: Datastore,
 ): Promise<FlagReading | undefined> => {
-  const takeover = takeoverOf(datastore);
+  const takeover = getTakeover(datastore);
   if (!takeover) return undefined;
   const read = attempt(async () => (await flags(session.world(takeover.region)).read(name)) !== undefined);
-  return { name: takeover.name, refuge: takeover.region, isRaised: await session.inTime(takeover.region, read) };
+  return { name: takeover.name, refuge: takeover.region, isRaised: await session.withTimeout(takeover.region, read) };
 };
 
 /** Whether a group of clients can reach the primary. */
-export interface Reach extends Pick<Availability, 'state'> {
+export interface ClientReachability extends Pick<Availability, 'state'> {
   readonly why?: string;
 }
 
@@ -39,10 +39,10 @@ export interface Reach extends Pick<Availability, 'state'> {
  * through a DNS record that is correct. If the takeover Region is unreachable, the Route 53 health checkers cannot see
  * its flag either. Pure.
  */
-export const ofTakeover = (
+export const evaluateTakeoverClients = (
   flag: FlagReading | undefined,
-  { lead, record }: { readonly lead: Region; readonly record: Reach | undefined },
-): Reach | undefined => {
+  { lead, record }: { readonly lead: Region; readonly record: ClientReachability | undefined },
+): ClientReachability | undefined => {
   if (!flag) return undefined;
   const { refuge, isRaised } = flag;
   if (isRaised.outcome === 'answered' && isRaised.value)

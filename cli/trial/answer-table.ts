@@ -24,7 +24,7 @@ const unknowns: Unknowns = {
 
 type Answer = Answers[keyof Answers];
 
-const textOf = (answer: Answer): string => {
+const formatAnswer = (answer: Answer): string => {
   if (answer === null) return 'not observed';
   if (typeof answer === 'boolean') return answer ? 'yes' : 'no';
   return typeof answer === 'number' ? `${answer} s` : answer;
@@ -38,16 +38,21 @@ const differs = (answer: Answer, assumed: Answer): boolean => {
 };
 
 /** Builds the table at the end of a trial. `source` is the title of the results column. Pure. */
-export const answerTable = (answers: Answers, who: 'THIS ACCOUNT' | 'THIS SANDBOX'): readonly Line[] => {
+export const answerTable = (answers: Answers, source: 'THIS ACCOUNT' | 'THIS SANDBOX'): readonly Line[] => {
   const rows = Object.entries(unknowns).map(([key, [question, assumed]]): readonly Piece[] => {
     const answer: Answer = Reflect.get(answers, key);
     const mark = differs(answer, assumed) ? [{ text: 'differs', style: 'warn' } as const] : [];
-    return [question, { text: textOf(answer), style: answer === null ? 'dim' : undefined }, textOf(assumed), ...mark];
+    return [
+      question,
+      { text: formatAnswer(answer), style: answer === null ? 'dim' : undefined },
+      formatAnswer(assumed),
+      ...mark,
+    ];
   });
-  const dark: readonly Piece[] = [
+  const outageRow: readonly Piece[] = [
     'a promotion works while a Region is unreachable',
-    { text: textOf(null), style: 'dim' },
+    { text: formatAnswer(null), style: 'dim' },
     'yes',
   ];
-  return table(['UNDOCUMENTED BEHAVIOUR', who, 'ASSUMED'], [...rows, dark]);
+  return table(['UNDOCUMENTED BEHAVIOUR', source, 'ASSUMED'], [...rows, outageRow]);
 };

@@ -1,14 +1,14 @@
 import type { Outcome } from '../../functions/contract/execution.ts';
 import type { Fence } from '../../functions/contract/fence.ts';
-import type { Move } from '../../functions/contract/game-day.ts';
+import type { GameDayMove } from '../../functions/contract/game-day.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { lastCheckOf, type RunState } from '../../functions/contract/run-state.ts';
-import { deniedIn } from '../../functions/shared/denial.ts';
+import { getLastPromotionCheck, type RunState } from '../../functions/contract/run-state.ts';
+import { parseDeniedAction } from '../../functions/shared/denial.ts';
 import { errorMessage } from '../../functions/shared/errors.ts';
 import type { Sample } from './watch-group.ts';
 
 /** The observations from a trial, even if it did not finish. */
-export interface Seen {
+export interface TrialObservations {
   readonly home: Region;
   readonly away: Region;
   /** The findings of the dry run. */
@@ -16,7 +16,7 @@ export interface Seen {
   /** The last state of each run that a game day started or triggered, in order. */
   readonly runs: readonly RunState[];
   /** The result of `HoldOutage`. */
-  readonly outage: Move | undefined;
+  readonly outage: GameDayMove | undefined;
   readonly samples: readonly Sample[];
 }
 
@@ -43,36 +43,36 @@ export interface Answers {
  * Derives the results from the observations. Each result needs positive evidence, so the absence of an error proves
  * nothing. Pure.
  */
-export const answersOf = (seen: Seen): Answers => {
-  const { runs, outage, readiness = [] } = seen;
-  const fences = [...runs.map(lastFenceOf), outage?.held?.fence].flatMap((fence) => fence ?? []);
+export const deriveTrialAnswers = (observations: TrialObservations): Answers => {
+  const { runs, outage, readiness = [] } = observations;
+  const fences = [...runs.map(getLastFence), outage?.held?.fence].flatMap((fence) => fence ?? []);
   const hasHeld = fences.some(({ demotedAt, broken }) => demotedAt !== undefined && broken === undefined);
-  const unless = (cause: Fence['brokenBy']): boolean | null =>
+  const heldUnless = (cause: Fence['brokenBy']): boolean | null =>
     fences.some(({ brokenBy }) => brokenBy === cause) ? false : hasHeld || null;
-  const saysMaster = readiness.some(({ reason }) => reason === 'SecondarySaysMaster');
+  const reportsMaster = readiness.some(({ reason }) => reason === 'SecondarySaysMaster');
   const { stoppedAtOffset, isOffsetStill = null } = outage?.held?.secondary ?? {};
   return {
-    promotionGranted: grantOf(runs),
-    pauseIsProven: unless('Count'),
-    pausedNodeStays: unless('Replaced'),
-    oldNodesGoOn: unless('Restarted'),
-    secondaryRole: saysMaster ? 'master' : hasHeld ? 'replica' : null,
+    promotionGranted: evaluatePermission(runs),
+    pauseIsProven: heldUnless('Count'),
+    pausedNodeStays: heldUnless('Replaced'),
+    oldNodesGoOn: heldUnless('Restarted'),
+    secondaryRole: reportsMaster ? 'master' : hasHeld ? 'replica' : null,
     // A fence is established only after its marker has been read on every shard of the secondary.
     clusterSecondaryReads: fences.some(({ at }) => at.cluster) || null,
     pauseStopsReplication: stoppedAtOffset !== undefined || (outage?.end === 'ReplicationWentOn' ? false : null),
     stoppedOffsetIsStill: isOffsetStill,
     writableSeconds: runs.map(writableSeconds).find((seconds) => seconds !== null) ?? null,
-    ...timesOf(seen),
+    ...measureTimes(observations),
   };
 };
 
-const lastFenceOf = (state: RunState): Fence | undefined =>
-  state.verification?.fence ?? lastCheckOf(state)?.fence ?? state.promotion?.fence;
+const getLastFence = (state: RunState): Fence | undefined =>
+  state.verification?.fence ?? getLastPromotionCheck(state)?.fence ?? state.promotion?.fence;
 
-const grantOf = (runs: readonly RunState[]): Answers['promotionGranted'] => {
+const evaluatePermission = (runs: readonly RunState[]): Answers['promotionGranted'] => {
   const isDenied = runs.some(({ promotionError, error }) =>
     [promotionError, error].some(
-      (each) => each && deniedIn(errorMessage(each))?.action === 'elasticache:FailoverGlobalReplicationGroup',
+      (each) => each && parseDeniedAction(errorMessage(each))?.action === 'elasticache:FailoverGlobalReplicationGroup',
     ),
   );
   if (isDenied) return 'no';
@@ -85,9 +85,9 @@ const grantOf = (runs: readonly RunState[]): Answers['promotionGranted'] => {
 
 /** With two members, a run is done as soon as every shard accepts writes. */
 const writableSeconds = ({ promotion, check }: RunState): number | null =>
-  promotion && check?.visibleAt ? between(Date.parse(promotion.calledAt), Date.parse(check.visibleAt)) : null;
+  promotion && check?.visibleAt ? secondsBetween(Date.parse(promotion.calledAt), Date.parse(check.visibleAt)) : null;
 
-const between = (from: number | undefined, to: number | undefined): number | null =>
+const secondsBetween = (from: number | undefined, to: number | undefined): number | null =>
   from === undefined || to === undefined ? null : Math.max(0, Math.round((to - from) / 1000));
 
 /**
@@ -98,22 +98,22 @@ const maxGapMs = 10_000;
 type Times = Pick<Answers, 'rolesShownSeconds' | 'otherRegionSeconds' | 'modifyingSeconds'>;
 
 /** Measures the first promotion as reported by the ElastiCache API. */
-const timesOf = ({ samples, home, away }: Seen): Times => {
-  const first = (region: Region, holds: (sample: Sample) => boolean): number | undefined => {
-    const own = samples.filter((each) => each.region === region);
-    const index = own.findIndex(holds);
-    const [before, found] = [own[index - 1], own[index]];
+const measureTimes = ({ samples, home, away }: TrialObservations): Times => {
+  const first = (region: Region, predicate: (sample: Sample) => boolean): number | undefined => {
+    const regionSamples = samples.filter((each) => each.region === region);
+    const index = regionSamples.findIndex(predicate);
+    const [before, found] = [regionSamples[index - 1], regionSamples[index]];
     return before && found && found.at - before.at <= maxGapMs ? found.at : undefined;
   };
   const isMoved = ({ primary }: Sample): boolean => primary === away;
   const shownAt = first(away, isMoved);
   // The Global Datastore may still have been `modifying` when the trial started.
-  const calmAt = samples.find(({ region, status }) => region === away && status !== 'modifying')?.at ?? 0;
-  const calledAt = first(away, ({ status, at }) => status === 'modifying' && at > calmAt);
+  const stableAt = samples.find(({ region, status }) => region === away && status !== 'modifying')?.at ?? 0;
+  const calledAt = first(away, ({ status, at }) => status === 'modifying' && at > stableAt);
   const settledAt = first(away, (sample) => isMoved(sample) && sample.status !== 'modifying');
   return {
-    rolesShownSeconds: between(calledAt, shownAt),
-    otherRegionSeconds: between(shownAt, first(home, isMoved)),
-    modifyingSeconds: between(shownAt, settledAt),
+    rolesShownSeconds: secondsBetween(calledAt, shownAt),
+    otherRegionSeconds: secondsBetween(shownAt, first(home, isMoved)),
+    modifyingSeconds: secondsBetween(shownAt, settledAt),
   };
 };

@@ -1,20 +1,20 @@
 import { accessSync, constants, existsSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { OutageReport } from '../../functions/contract/game-day.ts';
-import { awayOf } from '../../functions/contract/game-day-setup.ts';
+import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import { outageLine } from '../../functions/game-day/outage-pages.ts';
-import { theDatastore } from '../datastores.ts';
-import { personNamed } from '../operator/person.ts';
+import { resolveDatastore } from '../datastores.ts';
+import { resolveOperatorName } from '../operator/person.ts';
 import { version } from '../programs.ts';
-import { outageLimitOf } from '../runs/attend-outage.ts';
-import { checkAnswerable, confirm } from '../runs/dialogue.ts';
+import { readOutageLimit } from '../runs/game-day-outage.ts';
+import { assertInteractive, confirm } from '../runs/prompts.ts';
 import { type ChangeOptions, openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { answerTable } from './answer-table.ts';
-import { answersOf } from './answers.ts';
-import { checkFirst, type Findings, playGameDays, type Trial } from './steps.ts';
+import { deriveTrialAnswers } from './answers.ts';
+import { type Findings, runPreflightChecks, runTrialSteps, type Trial } from './steps.ts';
 import { watchGroup } from './watch-group.ts';
 
 interface Options extends ChangeOptions {
@@ -23,15 +23,15 @@ interface Options extends ChangeOptions {
 }
 
 /** Runs both kinds of game day and reports what they revealed about AWS. Returns the exit status. */
-export const runTrial = async (options: Options, typed: string): Promise<number> => {
-  if (!options.dryRun) checkAnswerable(options.yes);
-  const file = writable(options.to);
-  const trial = await openTrial(options, typed);
+export const runTrial = async (options: Options, requestedName: string): Promise<number> => {
+  if (!options.dryRun) assertInteractive(options.yes);
+  const file = resolveWritableFile(options.to);
+  const trial = await openTrial(options, requestedName);
   const { session, name, datastore, home, away } = trial;
   const findings: Findings = { runs: [] };
   terminal.say(...warningLines(trial));
   if (options.dryRun) {
-    const isReady = await checkFirst(trial, findings);
+    const isReady = await runPreflightChecks(trial, findings);
     if (options.output === 'json') terminal.printData({ isReady });
     else terminal.print('', isReady ? 'The trial would proceed. Nothing changed.' : 'The trial would stop here.');
     return isReady ? 0 : 1;
@@ -40,36 +40,36 @@ export const runTrial = async (options: Options, typed: string): Promise<number>
 
   const watch = watchGroup(session, { id: datastore.globalReplicationGroupId, regions: [home, away] });
   try {
-    await playGameDays(trial, { findings, watch });
+    await runTrialSteps(trial, { findings, watch });
   } finally {
     await watch.stop();
     const { readiness, runs, outage, verdicts } = findings;
-    const answers = answersOf({ home, away, readiness, runs, outage, samples: watch.samples });
+    const answers = deriveTrialAnswers({ home, away, readiness, runs, outage, samples: watch.samples });
     report({ answers, ...verdicts }, { file, isSandbox: options.sandbox === true, output: options.output });
   }
   return findings.verdicts?.gameDayWithOutage === 'passed' ? 0 : 1;
 };
 
-const openTrial = async (options: Options, typed: string): Promise<Trial> => {
+const openTrial = async (options: Options, requestedName: string): Promise<Trial> => {
   const session = await openSession(options);
-  const [name, datastore] = theDatastore(session.config, typed);
-  const [home, away] = [datastore.gameDays?.home, awayOf(datastore)];
+  const [name, datastore] = resolveDatastore(session.config, requestedName);
+  const [home, away] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
   if (home === undefined || away === undefined)
     throw new UsageError(
       `${name} does not have gameDays in your configuration file: add the setting with an outageLimit and deploy`,
     );
-  const limit = await outageLimitOf(session, { name, datastore, region: away });
-  const by = options.dryRun ? (options.by ?? '') : await personNamed(options.by);
+  const limit = await readOutageLimit(session, { name, datastore, region: away });
+  const by = options.dryRun ? (options.by ?? '') : await resolveOperatorName(options.by);
   return { session, name, datastore, home, away, limit, by, yes: options.yes };
 };
 
 /** The file is written only after 20 minutes, so an invalid path is rejected up front. */
-const writable = (named: string): string => {
-  const file = resolve(named);
+const resolveWritableFile = (fileName: string): string => {
+  const file = resolve(fileName);
   try {
-    const found = statSync(file, { throwIfNoEntry: false });
-    if (found?.isDirectory()) throw Object.assign(new Error('a folder'), { code: 'EISDIR' });
-    accessSync(found ? file : dirname(file), constants.W_OK);
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isDirectory()) throw Object.assign(new Error('a folder'), { code: 'EISDIR' });
+    accessSync(stats ? file : dirname(file), constants.W_OK);
     return file;
   } catch (cause) {
     throw new UsageError(`${file} cannot be written (${Object(cause).code}): specify a different file with --to`, {
@@ -86,7 +86,7 @@ const warningLines = ({ name, home, away, limit, datastore: { policy } }: Trial)
   { text: 'Stopping a game day execution can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
 ];
 
-type Result = { readonly answers: ReturnType<typeof answersOf> } & Findings['verdicts'];
+type Result = { readonly answers: ReturnType<typeof deriveTrialAnswers> } & Findings['verdicts'];
 
 const report = (
   { answers, gameDay, gameDayWithOutage, outage }: Result,
@@ -98,7 +98,7 @@ const report = (
     isSandbox,
     gameDay: gameDay ?? null,
     gameDayWithOutage: gameDayWithOutage ?? null,
-    outage: outage ? sharedPartOf(outage) : null,
+    outage: outage ? pickShareableFields(outage) : null,
     answers,
   };
   if (output === 'json') terminal.printData(data);
@@ -122,7 +122,7 @@ const report = (
 };
 
 /** Copies only these fields, so that anything that a later release adds to its report is not shared. */
-const sharedPartOf = ({ end, isLossless, ...phases }: OutageReport) => ({
+const pickShareableFields = ({ end, isLossless, ...phases }: OutageReport) => ({
   end,
   isLossless,
   detectedMs: phases.detectedMs ?? null,

@@ -1,22 +1,22 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
-import { GameDayReport, GameDayState, type Move, type OutageReport } from '../../functions/contract/game-day.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { type GameDayMove, GameDayReport, GameDayState, type OutageReport } from '../../functions/contract/game-day.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import type { Named } from '../datastores.ts';
-import { pause } from '../in-turns.ts';
+import { pause } from '../concurrency.ts';
+import type { NamedDatastore } from '../datastores.ts';
 import { isReady, readinessLines, readReadiness } from '../ready/datastore-readiness.ts';
-import { attendOutage } from '../runs/attend-outage.ts';
 import { followRun } from '../runs/follow-run.ts';
-import { gameDayWorkflow } from '../runs/hold-game-day.ts';
+import { handleGameDayOutage } from '../runs/game-day-outage.ts';
 import { failoverWorkflow } from '../runs/move-primary.ts';
 import { pageLines } from '../runs/page-lines.ts';
-import { type Ended, type Request, runWorkflow, type Workflow } from '../runs/run-workflow.ts';
+import { gameDayWorkflow } from '../runs/run-game-day.ts';
+import { type FinishedRun, type Request, runWorkflow, type Workflow } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { whileAskingPeople } from './ask-people.ts';
+import { withApprovalRequired } from './require-approval.ts';
 import type { watchGroup } from './watch-group.ts';
 
 /** The datastore under trial and the person who runs the trial. */
@@ -36,7 +36,7 @@ export interface Trial {
 export interface Findings {
   readiness?: Outcome['readiness'];
   readonly runs: RunState[];
-  outage?: Move | undefined;
+  outage?: GameDayMove | undefined;
   verdicts?: {
     readonly gameDay?: GameDayReport['verdict'] | undefined;
     readonly gameDayWithOutage?: GameDayReport['verdict'] | undefined;
@@ -50,13 +50,13 @@ const heading = (step: number, text: string): void =>
   terminal.say('', { text: `${step} of 4: ${text}`, style: 'strong' });
 
 /** The findings that running the trial resolves. */
-const endedByTrial: readonly string[] = ['RehearsalOverdue', 'PromotionUntried'];
+const resolvedByTrial: readonly string[] = ['RehearsalOverdue', 'PromotionUntried'];
 
 /** Right after a deployment, `Reconcile` needs a few passes to complete its first check. */
-const onceChecked = async (session: Session, named: Named, region: Region) => {
+const waitForFirstCheck = async (session: Session, selected: NamedDatastore, region: Region) => {
   const end = Date.now() + 3 * minuteMs;
   for (let isFirst = true; ; isFirst = false) {
-    const readiness = await readReadiness(session, named, region);
+    const readiness = await readReadiness(session, selected, region);
     if (readiness.checkedAt !== undefined || readiness.failure || Date.now() > end) return readiness;
     if (isFirst) terminal.say(`Waiting for the first check in ${region}.`);
     await pause(session, 5000);
@@ -64,13 +64,16 @@ const onceChecked = async (session: Session, named: Named, region: Region) => {
 };
 
 /** Runs the read-only steps. Returns whether a game day can follow. */
-export const checkFirst = async (trial: Trial, findings: Findings): Promise<boolean> => {
+export const runPreflightChecks = async (trial: Trial, findings: Findings): Promise<boolean> => {
   const { session, name, datastore, home, away } = trial;
   heading(1, 'readiness for a failover');
-  const all = await Promise.all([home, away].map((region) => onceChecked(session, [name, datastore], region)));
+  const all = await Promise.all([home, away].map((region) => waitForFirstCheck(session, [name, datastore], region)));
   for (const { findings: found, ...rest } of all)
     terminal.say(
-      ...readinessLines(session, { ...rest, findings: found.filter(({ reason }) => !endedByTrial.includes(reason)) }),
+      ...readinessLines(session, {
+        ...rest,
+        findings: found.filter(({ reason }) => !resolvedByTrial.includes(reason)),
+      }),
     );
   if (!all.every((each) => isReady(each, Date.now()))) return false;
 
@@ -81,66 +84,77 @@ export const checkFirst = async (trial: Trial, findings: Findings): Promise<bool
     region: away,
     request,
   });
-  findings.readiness = knownParts(Outcome, output)?.readiness;
+  findings.readiness = parseKnownParts(Outcome, output)?.readiness;
   if (result === 'done') return true;
-  const isEmpty = knownParts(RunState, state)?.assessment?.evidence.target.faultCodes?.includes('NoKeys');
+  const isEmpty = parseKnownParts(RunState, state)?.assessment?.evidence.target.faultCodes?.includes('NoKeys');
   const empty = `An empty cache is never promoted. Write one key to each shard of ${name} in ${home}, and start the trial again.`;
   terminal.say('', ...(isEmpty ? [empty] : pageLines(page, session)));
   return false;
 };
 
 /** Runs the steps of a trial until one fails. */
-export const playGameDays = async (trial: Trial, { findings, watch }: { findings: Findings; watch: Watch }) => {
+export const runTrialSteps = async (trial: Trial, { findings, watch }: { findings: Findings; watch: Watch }) => {
   const { session, name, datastore, away, limit, by, yes } = trial;
-  await untilAvailable(session, watch);
-  if (!(await checkFirst(trial, findings))) return;
+  await waitUntilAvailable(session, watch);
+  if (!(await runPreflightChecks(trial, findings))) return;
 
   heading(3, 'a game day');
-  const plain = await holdDay(trial, { findings, workflow: gameDayWorkflow, request: {} });
+  const plain = await runGameDayStep(trial, { findings, workflow: gameDayWorkflow, request: {} });
   findings.verdicts = { gameDay: plain.report?.verdict };
   if (plain.report?.verdict !== 'passed') return;
 
   heading(4, 'a game day with an outage');
-  await untilAvailable(session, watch);
-  const { onStep, finish } = attendOutage(session, { by, approval: yes ? 'give' : 'ask' });
-  const asking = { name, region: away, configured: datastore.policy.automation, by, ms: limit * 1000 + 5 * minuteMs };
-  const { report, state } = await whileAskingPeople(session, asking, () =>
-    holdDay(trial, { findings, workflow: { ...gameDayWorkflow, onStep }, request: { outage: true } }).finally(finish),
+  await waitUntilAvailable(session, watch);
+  const { onStep, finish } = handleGameDayOutage(session, { by, approval: yes ? 'give' : 'ask' });
+  const approvalOptions = {
+    name,
+    region: away,
+    configured: datastore.policy.automation,
+    by,
+    ms: limit * 1000 + 5 * minuteMs,
+  };
+  const { report, state } = await withApprovalRequired(session, approvalOptions, () =>
+    runGameDayStep(trial, { findings, workflow: { ...gameDayWorkflow, onStep }, request: { outage: true } }).finally(
+      finish,
+    ),
   );
   findings.outage = state?.movedAway;
   findings.verdicts = { ...findings.verdicts, gameDayWithOutage: report?.verdict, outage: report?.outage };
 };
 
-interface Day {
+interface GameDayStep {
   readonly findings: Findings;
   readonly workflow: Workflow;
   readonly request: Request;
 }
 
 /** A held game day pages the on-call engineer, so a game day starts only after its dry run has passed. */
-const holdDay = async ({ session, name, away: region, by }: Trial, { findings, workflow, request }: Day) => {
+const runGameDayStep = async (
+  { session, name, away: region, by }: Trial,
+  { findings, workflow, request }: GameDayStep,
+) => {
   const plan = {
     workflow,
     region,
     request: { datastore: name, soak: 0, reason: 'a trial', requestedBy: by, ...request },
   };
-  const rehearsed = await untilItWouldBegin(session, plan);
-  const ended = rehearsed.result === 'done' ? await runWorkflow(session, plan) : rehearsed;
+  const dryRunResult = await retryDryRun(session, plan);
+  const ended = dryRunResult.result === 'done' ? await runWorkflow(session, plan) : dryRunResult;
   terminal.say('', ...pageLines(ended.page, session));
-  const report = knownParts(GameDayReport, ended.output);
+  const report = parseKnownParts(GameDayReport, ended.output);
   for (const executionArn of report?.executions ?? []) {
-    const state = knownParts(RunState, (await followRun(session, { executionArn }, () => {})).state);
+    const state = parseKnownParts(RunState, (await followRun(session, { executionArn }, () => {})).state);
     if (state) findings.runs.push(state);
   }
-  return { report, state: knownParts(GameDayState, ended.state) };
+  return { report, state: parseKnownParts(GameDayState, ended.state) };
 };
 
 /** After a switchover, the Regions need up to a minute to agree. */
-const untilItWouldBegin = async (session: Session, plan: Parameters<typeof runWorkflow>[1]): Promise<Ended> => {
+const retryDryRun = async (session: Session, plan: Parameters<typeof runWorkflow>[1]): Promise<FinishedRun> => {
   const workflow = { ...plan.workflow, detailOf: () => undefined };
   for (let attempt = 1; ; attempt++) {
-    const rehearsed = await runWorkflow(session, { ...plan, workflow, request: { ...plan.request, dryRun: true } });
-    if (rehearsed.result !== 'held' || attempt === 4) return rehearsed;
+    const dryRunResult = await runWorkflow(session, { ...plan, workflow, request: { ...plan.request, dryRun: true } });
+    if (dryRunResult.result !== 'held' || attempt === 4) return dryRunResult;
     if (attempt === 1) terminal.say('The game day cannot start yet. Retrying for one minute.');
     await pause(session, 20_000);
   }
@@ -150,7 +164,7 @@ const untilItWouldBegin = async (session: Session, plan: Parameters<typeof runWo
 const maxModifyingMs = 15 * minuteMs;
 
 /** ElastiCache rejects a promotion until the previous one has settled. */
-const untilAvailable = async (session: Session, watch: Watch): Promise<void> => {
+const waitUntilAvailable = async (session: Session, watch: Watch): Promise<void> => {
   const end = Date.now() + maxModifyingMs;
   await pause(session, 3000);
   if (watch.isModifying()) terminal.say('Waiting for the Global Datastore to become available again.');

@@ -2,7 +2,7 @@ import { topology } from '../../functions/aws/topology.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { onlyPrimary } from '../../functions/state/roles.ts';
-import { pause } from '../in-turns.ts';
+import { pause } from '../concurrency.ts';
 import type { Session } from '../session.ts';
 
 /** The Global Datastore as reported by the ElastiCache API in one Region. `at` is based on the local clock. */
@@ -19,15 +19,15 @@ const pollMs = 2000;
 export const watchGroup = (session: Session, { id, regions }: { id: string; regions: readonly Region[] }) => {
   const samples: Sample[] = [];
   let isStopped = false;
-  const watchIn = async (region: Region): Promise<void> => {
+  const pollRegion = async (region: Region): Promise<void> => {
     const port = topology(session.world(region));
     while (!isStopped) {
-      const view = valueIfAnswered(await session.inTime(region, port.readGroup(region, id)));
+      const view = valueIfAnswered(await session.withTimeout(region, port.readGroup(region, id)));
       if (view) samples.push({ at: Date.now(), region, status: view.status, primary: onlyPrimary(view) });
       await pause(session, pollMs);
     }
   };
-  const watching = Promise.allSettled(regions.map(watchIn));
+  const watching = Promise.allSettled(regions.map(pollRegion));
   return {
     samples: samples as readonly Sample[],
     /** Whether the latest sample from any Region shows a modification in progress. */

@@ -5,8 +5,8 @@ import { pathWarning, serviceWarning } from '../../functions/paging/lead/reach.t
 import { loadCdk } from '../../infra/load-cdk.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
-import { type ConfigChoice, chosenConfig, configInFolder, deploymentNotice, UnusableConfig } from '../config.ts';
-import { capital } from '../options.ts';
+import { type ConfigChoice, deploymentNotice, findConfigFile, readSelectedConfig, UnusableConfig } from '../config.ts';
+import { capitaliseFirst } from '../options.ts';
 import { gdf } from '../programs.ts';
 import type { Connection } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -36,7 +36,7 @@ export const validateConfig = async ({
     config && mistakes.length === 0
       ? await checkStacks(config)
       : { ...withoutStacks('Fix the errors first.'), problems: mistakes };
-  const file = choice.config ?? configInFolder(choice.deployment);
+  const file = choice.config ?? findConfigFile(choice.deployment);
   const valid = found.problems.length === 0;
   if (output === 'json') terminal.printData({ file, valid, ...found });
   else if (!valid) terminal.print(...found.problems.map((problem) => `${file}: ${problem}`));
@@ -56,33 +56,33 @@ export const validateConfig = async ({
 const read = async (
   choice: ConfigChoice,
 ): Promise<{ readonly config?: Config; readonly mistakes: readonly string[] }> => {
-  const repeated: string[] = [];
+  const duplicates: string[] = [];
   try {
-    return { config: await chosenConfig(choice, (line) => repeated.push(line)), mistakes: repeated };
+    return { config: await readSelectedConfig(choice, (line) => duplicates.push(line)), mistakes: duplicates };
   } catch (error) {
     if (!(error instanceof UnusableConfig)) throw error;
-    return { mistakes: [...repeated, ...error.problems] };
+    return { mistakes: [...duplicates, ...error.problems] };
   }
 };
 
 const checkStacks = async (config: Config): Promise<Findings> => {
   const withoutIds = networksWithoutIds(config);
-  const warnings = [...withoutIds, ...onPaging(config), ...onServices(config)];
+  const warnings = [...withoutIds, ...pagingWarnings(config), ...serviceWarnings(config)];
   if (withoutIds.length > 0)
     return { ...withoutStacks('Their VPC is defined only in your CDK app, so run cdk synth there.'), warnings };
-  const missingCdk = await whyNot(loadCdk());
-  if (missingCdk !== undefined) return { ...withoutStacks(capital(missingCdk)), warnings };
-  const problem = await whyNot(synthesise(config));
+  const missingCdk = await catchSynthesisError(loadCdk());
+  if (missingCdk !== undefined) return { ...withoutStacks(capitaliseFirst(missingCdk)), warnings };
+  const problem = await catchSynthesisError(synthesise(config));
   return {
     synthesised: problem === undefined,
     problems: problem === undefined ? [] : [problem],
     warnings,
-    notChecked: [theAccount],
+    notChecked: [resourcesNotChecked],
   };
 };
 
 /** Warns ahead of an outage if a cutover would not help any of the listed services. */
-const onServices = (config: Config): readonly string[] =>
+const serviceWarnings = (config: Config): readonly string[] =>
   protectedCaches(config).flatMap(([name, cache]) =>
     Object.keys(cache.replicationGroups).flatMap((to) => {
       const move = { stage: 'offered', to } as const;
@@ -92,7 +92,7 @@ const onServices = (config: Config): readonly string[] =>
     }),
   );
 
-const whyNot = async (work: Promise<unknown>): Promise<string | undefined> => {
+const catchSynthesisError = async (work: Promise<unknown>): Promise<string | undefined> => {
   try {
     await work;
     return undefined;
@@ -102,17 +102,17 @@ const whyNot = async (work: Promise<unknown>): Promise<string | undefined> => {
   }
 };
 
-const theAccount = `whether the clusters, networks, secrets and DNS records exist in AWS. After you deploy, run ${gdf} ready.`;
+const resourcesNotChecked = `whether the clusters, networks, secrets and DNS records exist in AWS. After you deploy, run ${gdf} ready.`;
 
 const withoutStacks = (remedy: string): Findings => ({
   synthesised: false,
   problems: [],
   warnings: [],
-  notChecked: [`whether the stacks synthesise and fit within AWS size limits. ${remedy}`, theAccount],
+  notChecked: [`whether the stacks synthesise and fit within AWS size limits. ${remedy}`, resourcesNotChecked],
 });
 
 /** Only a warning, because the user may subscribe to the topic outside the configuration. */
-const onPaging = ({ pageTo, pager, chat }: Config): readonly string[] =>
+const pagingWarnings = ({ pageTo, pager, chat }: Config): readonly string[] =>
   pageTo.length > 0 || pager || chat
     ? []
     : [

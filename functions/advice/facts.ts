@@ -15,9 +15,9 @@ export interface Facts {
   /** The primary Region, according to ElastiCache. */
   readonly primary: Region | undefined;
   /** A member Region has detected that the primary has stopped sending data or is not responding. */
-  readonly isPrimarySilent: boolean;
+  readonly isPrimaryUnresponsive: boolean;
   /** The primary rejects the health checks' credentials, or one of their commands. */
-  readonly isLoginRefused: boolean;
+  readonly isAuthRejected: boolean;
   /** The secondary that would take over. The secondary's Region has confirmed its role. */
   readonly standby: Standby | undefined;
   /**
@@ -43,14 +43,14 @@ export interface Facts {
 
   /** The Regions in which a run is waiting for approval. */
   readonly asking: readonly Region[];
-  readonly underWay: UnderWay | undefined;
+  readonly activity: Activity | undefined;
 
   /** The most important open problem. */
-  readonly problem: Located | undefined;
+  readonly problem: RegionalIssue | undefined;
   /** A Region whose automation switch restricts automation. */
   readonly paused: Region | undefined;
   /** Anything else that prevents an all-clear although clients can write. */
-  readonly remark: Remark | undefined;
+  readonly caveat: Caveat | undefined;
 
   /**
    * Set by gdf. `nothing`: the datastore is not deployed in any Region. `unpublished`: no Region has published it yet.
@@ -60,7 +60,7 @@ export interface Facts {
   readonly unread: readonly string[];
 
   /** Set when building the response to a run that changed nothing. */
-  readonly stopped: Stopped | undefined;
+  readonly stopped: StoppedRun | undefined;
 }
 
 export interface Standby {
@@ -72,20 +72,20 @@ export interface Standby {
 }
 
 /** `takeover`: another Region is being promoted. `checks`: a new primary is waiting for its first health checks. */
-export type UnderWay =
+export type Activity =
   | { readonly kind: 'run' | 'checks'; readonly region: Region }
   | { readonly kind: 'promotion'; readonly region: Region; readonly calledAt: number; readonly ageMs: number }
   | { readonly kind: 'change'; readonly ageMs: number }
   | { readonly kind: 'takeover' | 'gameDay' };
 
 /** A problem from the catalogue, or an alarm, with the Region in which it occurs. */
-export interface Located {
+export interface RegionalIssue {
   readonly reason: string;
   readonly region: Region;
 }
 
-export type Remark =
-  | ({ readonly code: 'CheckClients' | 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & Located)
+export type Caveat =
+  | ({ readonly code: 'CheckClients' | 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & RegionalIssue)
   | {
       readonly code:
         | 'CheckLink'
@@ -98,7 +98,7 @@ export type Remark =
     }
   | { readonly code: 'EndCooldown'; readonly until: number };
 
-export interface Stopped {
+export interface StoppedRun {
   readonly region: Region;
   /** Who started the run: automation, or an operator who requested a failover or a switchover. */
   readonly request: 'automatic' | 'failover' | 'switchover';

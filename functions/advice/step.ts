@@ -1,8 +1,8 @@
 import type { DnsClients } from '../contract/dns-clients.ts';
 import type { Region } from '../contract/region.ts';
-import type { Located } from './facts.ts';
+import type { RegionalIssue } from './facts.ts';
 
-interface In {
+interface WithRegion {
   readonly region: Region;
 }
 
@@ -13,58 +13,58 @@ export interface StepArguments {
   Deploy: object;
   AwaitPublication: object;
 
-  Answer: In;
-  AnswerThoughServed: In;
+  Answer: WithRegion;
+  AnswerThoughServed: WithRegion;
   ChooseRequest: object;
-  FollowRun: In;
+  FollowRun: WithRegion;
   FollowGameDay: object;
   FollowTakeover: object;
-  AwaitChecks: In;
+  AwaitChecks: WithRegion;
   AwaitChange: object;
-  AwaitPromotion: In & { readonly calledAt: number; readonly until: number };
-  CallSupport: In & { readonly calledAt: number };
+  AwaitPromotion: WithRegion & { readonly calledAt: number; readonly until: number };
+  CallSupport: WithRegion & { readonly calledAt: number };
 
-  Rebuild: In;
-  KeepWritersAway: In;
+  Rebuild: WithRegion;
+  KeepWritersAway: WithRegion;
   FindPrimary: object;
-  Publish: In;
+  Publish: WithRegion;
   PointClients: { readonly misled: readonly Region[] };
   PointDnsClients: { readonly dns: DnsClients };
 
-  FailOver: In;
-  FailOverIfLost: In;
-  DeferTo: In & { readonly preferred: Region };
-  CheckSeparated: In;
+  FailOver: WithRegion;
+  FailOverIfLost: WithRegion;
+  DeferTo: WithRegion & { readonly preferred: Region };
+  CheckSeparated: WithRegion;
   AskClients: object;
-  AskOtherRegions: In;
+  AskOtherRegions: WithRegion;
   CorrectLogin: object;
   FreeMemory: object;
   CloseConnections: object;
-  RepairLink: In;
-  RepairStandby: In;
-  PublishByHand: In;
-  RepairPrimary: In;
-  RepairOnlyCluster: In;
-  RepairUnlessCutOff: In;
+  RepairLink: WithRegion;
+  RepairStandby: WithRegion;
+  PublishByHand: WithRegion;
+  RepairPrimary: WithRegion;
+  RepairOnlyCluster: WithRegion;
+  RepairUnlessCutOff: WithRegion;
 
-  Correct: Located;
-  CheckLink: In;
-  CheckClients: Located;
-  ReadAlarm: Located;
-  WatchObstacle: Located;
-  AwaitEnd: Located;
-  AwaitOutageEnd: In;
-  AwaitRegion: In;
-  AwaitReadiness: In;
-  AwaitRecheck: In;
-  CheckReconcile: In;
-  Resume: In;
+  Correct: RegionalIssue;
+  CheckLink: WithRegion;
+  CheckClients: RegionalIssue;
+  ReadAlarm: RegionalIssue;
+  WatchObstacle: RegionalIssue;
+  AwaitEnd: RegionalIssue;
+  AwaitOutageEnd: WithRegion;
+  AwaitRegion: WithRegion;
+  AwaitReadiness: WithRegion;
+  AwaitRecheck: WithRegion;
+  CheckReconcile: WithRegion;
+  Resume: WithRegion;
   EndCooldown: { readonly until: number };
 
   AwaitOtherRun: object;
   SeeStatus: object;
   TryAgain: object;
-  SwitchOverElsewhere: In;
+  SwitchOverElsewhere: WithRegion;
   SwitchOverInstead: object;
   SwitchOverLater: object;
   RemoveCause: object;

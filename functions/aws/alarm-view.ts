@@ -1,10 +1,10 @@
 import type { CompositeAlarm, LogAlarm, MetricAlarm, MetricDataQuery } from '@aws-sdk/client-cloudwatch';
 import type { AlarmView } from '../ports.ts';
-import { given } from './given.ts';
 import type { DataPoint } from './metric-data.ts';
+import { requireField } from './responses.ts';
 
 /** The query id that we use when requesting the values of a single-metric alarm. */
-const single = 'watched';
+const singleMetricId = 'watched';
 
 /** The queries that return an alarm's values, and the id of the query that the alarm evaluates. */
 export interface AlarmMetric {
@@ -16,7 +16,7 @@ export interface AlarmMetric {
  * Returns the queries behind a metric alarm. Undefined if the alarm has neither a metric nor queries, which the API
  * allows.
  */
-export const metricOfAlarm = (alarm: MetricAlarm): AlarmMetric | undefined => {
+export const getAlarmMetric = (alarm: MetricAlarm): AlarmMetric | undefined => {
   const { Namespace, MetricName, Dimensions, Period, Statistic, ExtendedStatistic, Unit, Metrics } = alarm;
   if (Metrics !== undefined && Metrics.length > 0) {
     const watched = Metrics.find((query) => query.ReturnData !== false && query.Id !== alarm.ThresholdMetricId);
@@ -24,14 +24,14 @@ export const metricOfAlarm = (alarm: MetricAlarm): AlarmMetric | undefined => {
   }
   if (MetricName === undefined || Period === undefined) return undefined;
   return {
-    id: single,
+    id: singleMetricId,
     queries: [
       {
-        Id: single,
+        Id: singleMetricId,
         MetricStat: {
           Metric: { Namespace, MetricName, Dimensions },
           Period,
-          Stat: Statistic ?? given(ExtendedStatistic, 'a statistic'),
+          Stat: Statistic ?? requireField(ExtendedStatistic, 'a statistic'),
           ...(Unit && { Unit }),
         },
       },
@@ -40,44 +40,44 @@ export const metricOfAlarm = (alarm: MetricAlarm): AlarmMetric | undefined => {
 };
 
 /** The longest period of the queries, in seconds. An expression without a period counts as 60 s. */
-export const periodOf = ({ queries }: AlarmMetric): number =>
+export const longestPeriod = ({ queries }: AlarmMetric): number =>
   Math.max(...queries.map((query) => query.MetricStat?.Period ?? query.Period ?? 60));
 
 /** Throws on an unknown state, because it proves nothing. In particular, it does not prove that the alarm is not OK. */
-const stateOf = (state: unknown): AlarmView['state'] => {
+const parseAlarmState = (state: unknown): AlarmView['state'] => {
   if (state === 'OK' || state === 'ALARM' || state === 'INSUFFICIENT_DATA') return state;
   throw new Error('AWS returned an unknown alarm state');
 };
 
 export const metricView = (alarm: MetricAlarm, points: readonly DataPoint[]): AlarmView => {
-  const watched = metricOfAlarm(alarm);
+  const watched = getAlarmMetric(alarm);
   return {
-    name: given(alarm.AlarmName, "an alarm's name"),
-    state: stateOf(alarm.StateValue),
+    name: requireField(alarm.AlarmName, "an alarm's name"),
+    state: parseAlarmState(alarm.StateValue),
     kind: 'metric',
     recent: points.map((point) => {
       const breaches = isBreaching(alarm, point.value);
       return breaches === undefined ? point : { ...point, breaches };
     }),
-    ...(watched && { periodSeconds: periodOf(watched) }),
+    ...(watched && { periodSeconds: longestPeriod(watched) }),
     ...((!watched || isBreaching(alarm, 0) === undefined) && { isUnverifiable: true as const }),
     children: [],
   };
 };
 
 export const compositeView = (alarm: CompositeAlarm): AlarmView => ({
-  name: given(alarm.AlarmName, "an alarm's name"),
-  state: stateOf(alarm.StateValue),
+  name: requireField(alarm.AlarmName, "an alarm's name"),
+  state: parseAlarmState(alarm.StateValue),
   kind: 'composite',
   recent: [],
   ...(alarm.ActionsEnabled === false && { isSilenced: true as const }),
-  children: childrenOf(given(alarm.AlarmRule, "a composite alarm's rule")),
+  children: parseChildAlarms(requireField(alarm.AlarmRule, "a composite alarm's rule")),
 });
 
 /** A log alarm evaluates a scheduled query, whose results are not stored in a metric. */
 export const logView = (alarm: LogAlarm): AlarmView => ({
-  name: given(alarm.AlarmName, "an alarm's name"),
-  state: stateOf(alarm.StateValue),
+  name: requireField(alarm.AlarmName, "an alarm's name"),
+  state: parseAlarmState(alarm.StateValue),
   kind: 'log',
   recent: [],
   isUnverifiable: true,
@@ -106,20 +106,20 @@ const isBreaching = ({ ComparisonOperator, Threshold }: MetricAlarm, value: numb
 
 const quoted = `"[^"]*"|'[^']*'`;
 /** Matches `ALARM(a)` or `AT_LEAST(2, NOT OK, (a, b))`. The capture groups contain the single name or the list. */
-const mention = new RegExp(
+const alarmReference = new RegExp(
   String.raw`\b(?:ALARM|OK|INSUFFICIENT_DATA)\s*\(\s*(${quoted}|[^)"']*?)\s*\)|\bAT_LEAST\s*\([^(]*\(((?:${quoted}|[^)"'])*)\)`,
   'gi',
 );
-const listed = new RegExp(String.raw`${quoted}|[^,\s][^,]*`, 'g');
+const listItem = new RegExp(String.raw`${quoted}|[^,\s][^,]*`, 'g');
 
 /**
  * Extracts the alarm names from a rule such as
  * `ALARM("a") AND NOT OK(arn:aws:cloudwatch:us-west-2:111122223333:alarm:b)`.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-combining.html
  */
-export const childrenOf = (rule: string): readonly string[] => {
-  const names = [...rule.matchAll(mention)]
-    .flatMap(([, one, list]) => one ?? list?.match(listed) ?? [])
+export const parseChildAlarms = (rule: string): readonly string[] => {
+  const names = [...rule.matchAll(alarmReference)]
+    .flatMap(([, one, list]) => one ?? list?.match(listItem) ?? [])
     .map((name) => name.trim().replace(/^(["'])(.*)\1$/, '$2'));
   return [...new Set(names.map((name) => name.replace(/^arn:[\w-]+:cloudwatch:[^:]*:\d*:alarm:/, '')))];
 };

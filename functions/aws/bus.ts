@@ -1,14 +1,14 @@
 import { EventBridgeClient, PutEventsCommand } from '@aws-sdk/client-eventbridge';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Bus } from '../ports.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 
 /** The `source` of our events, which rules can match. */
 const eventSource = 'global-datastore-failover';
 
 /** EventBridge's default bus. https://docs.aws.amazon.com/eventbridge/latest/APIReference/API_PutEvents.html */
 export const bus: Adapter<Bus> = (runtime) => {
-  const client = clientsOf(runtime, (options) => new EventBridgeClient(options));
+  const client = createClientCache(runtime, (options) => new EventBridgeClient(options));
 
   return {
     emit: async ({ type, detail }) => {

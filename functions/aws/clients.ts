@@ -17,7 +17,7 @@ export const clientOptions = (
 ) => ({
   region,
   maxAttempts: deadlines[profile].maxAttempts,
-  requestHandler: (transport ?? overTheNetwork)(deadlines[profile]),
+  requestHandler: (transport ?? httpsTransport)(deadlines[profile]),
   logger: denialsOnly(log),
   ...(credentials && { credentials }),
 });
@@ -38,7 +38,7 @@ const denialsOnly = (log: Runtime['log']): Logger => ({
   },
 });
 
-const overTheNetwork: Transport = ({ connectionTimeout, requestTimeout, maxAttempts }) => ({
+const httpsTransport: Transport = ({ connectionTimeout, requestTimeout, maxAttempts }) => ({
   connectionTimeout,
   requestTimeout,
   throwOnRequestTimeout: true,
@@ -55,16 +55,16 @@ const overTheNetwork: Transport = ({ connectionTimeout, requestTimeout, maxAttem
 });
 
 /** Creates one client per Region and call profile, on first use. */
-export const clientsOf = <Client>(
+export const createClientCache = <Client>(
   runtime: Runtime,
   create: (options: ReturnType<typeof clientOptions>) => Client,
 ): ((region: Region, profile?: CallProfile) => Client) => {
-  const made = new Map<string, Client>();
+  const cache = new Map<string, Client>();
 
   return (region, profile = profileFor(runtime, region)) => {
     const key = `${region} ${profile}`;
-    const client = made.get(key) ?? create(clientOptions(runtime, region, profile));
-    made.set(key, client);
+    const client = cache.get(key) ?? create(clientOptions(runtime, region, profile));
+    cache.set(key, client);
     return client;
   };
 };

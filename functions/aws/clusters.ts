@@ -2,15 +2,15 @@ import { ElastiCacheClient, ListTagsForResourceCommand } from '@aws-sdk/client-e
 import type { Clusters } from '../backup-ports.ts';
 import { partitionOf } from '../contract/aws-regions.ts';
 import { ClusterRefused } from '../contract/errors.ts';
-import { kindAt } from '../contract/kinds.ts';
+import { getClusterKind } from '../contract/kinds.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { isThrottled } from '../shared/call-result.ts';
 import { isNoSuchCluster } from '../shared/errors.ts';
-import { clientsOf } from './clients.ts';
-import { given, isNamed } from './given.ts';
+import { createClientCache } from './clients.ts';
 import { createGroup, readGroup, readGroupEngine, removeGroup } from './kinds/group.ts';
-import { isLoneNode, readNode, readNodeEngine } from './kinds/node.ts';
+import { isStandaloneNode, readNode, readNodeEngine } from './kinds/node.ts';
 import { createServerless, readServerless, readServerlessEngine, removeServerless } from './kinds/serverless.ts';
+import { hasErrorName, requireField } from './responses.ts';
 
 /**
  * `resource` is the resource type in an ARN. A standalone node is restored as a replication group, and nodes are never
@@ -40,23 +40,24 @@ const kinds = {
  */
 export const clusters: Adapter<Clusters> = (runtime) => {
   const { region: here, config } = runtime.settings;
-  const clientIn = clientsOf(runtime, (options) => new ElastiCacheClient(options));
-  const client = clientIn(here);
-  const callsFor = (id: string, region = here) => kinds[kindAt(config, { region, id }) ?? 'group'];
+  const clientFor = createClientCache(runtime, (options) => new ElastiCacheClient(options));
+  const client = clientFor(here);
+  const callsFor = (id: string, region = here) => kinds[getClusterKind(config, { region, id }) ?? 'group'];
   return {
-    read: (id, region = here) => callsFor(id, region).read(clientIn(region), id).catch(ignoreIfAbsent),
+    read: (id, region = here) => callsFor(id, region).read(clientFor(region), id).catch(ignoreIfAbsent),
 
-    engine: (id, region) => callsFor(id, region).engine(clientIn(region), id),
+    engine: (id, region) => callsFor(id, region).engine(clientFor(region), id),
 
     tags: async (id) => {
-      const { resource } = callsFor(id) === kinds.node && !(await isLoneNode(client, id)) ? kinds.group : callsFor(id);
+      const { resource } =
+        callsFor(id) === kinds.node && !(await isStandaloneNode(client, id)) ? kinds.group : callsFor(id);
       const ResourceName = `arn:${partitionOf(here) ?? 'aws'}:elasticache:${here}:${config.account}:${resource}:${id}`;
       const { TagList = [] } = await client.send(new ListTagsForResourceCommand({ ResourceName }));
-      return Object.fromEntries(TagList.map(({ Key, Value = '' }) => [given(Key, 'the key of a tag'), Value]));
+      return Object.fromEntries(TagList.map(({ Key, Value = '' }) => [requireField(Key, 'the key of a tag'), Value]));
     },
 
-    create: async (order, authToken) => {
-      await callsFor(order.replicationGroupId).create(client, order, authToken).catch(throwIfRefused);
+    create: async (request, authToken) => {
+      await callsFor(request.replicationGroupId).create(client, request, authToken).catch(throwIfRejected);
     },
 
     remove: async (id) => {
@@ -70,13 +71,16 @@ const ignoreIfAbsent = (error: unknown): undefined => {
   throw error;
 };
 
-const throwIfRefused = (error: unknown): void => {
+const throwIfRejected = (error: unknown): void => {
   // Someone else created the cluster in the meantime. The next step that reads the cluster checks its description.
-  if (isNamed(error, 'ReplicationGroupAlreadyExistsFault') || isNamed(error, 'ServerlessCacheAlreadyExistsFault'))
+  if (
+    hasErrorName(error, 'ReplicationGroupAlreadyExistsFault') ||
+    hasErrorName(error, 'ServerlessCacheAlreadyExistsFault')
+  )
     return;
   const { $fault, name, message } = Object(error);
   // Despite its name, `InvalidCredentialsException` can mean "Please try again", so the workflow retries it.
-  const isRefusal = $fault === 'client' && !isThrottled(error) && !isNamed(error, 'InvalidCredentialsException');
+  const isRejection = $fault === 'client' && !isThrottled(error) && !hasErrorName(error, 'InvalidCredentialsException');
   // The restore page parses the error code before the colon.
-  throw isRefusal ? new ClusterRefused(`${name}: ${message}`, { cause: error }) : error;
+  throw isRejection ? new ClusterRefused(`${name}: ${message}`, { cause: error }) : error;
 };

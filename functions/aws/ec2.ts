@@ -6,8 +6,8 @@ import { collectBody, HttpRequest } from '@smithy/core/protocols';
  * Whether the security group exists in the VPC. Throws the same errors as the SDK.
  * https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeSecurityGroups.html
  */
-export const isSecurityGroupIn = async (client: ElastiCacheClient, { id, vpc }: { id: string; vpc: string }) => {
-  const { DescribeSecurityGroupsResponse: answer } = await askEc2(client, {
+export const isSecurityGroupInVpc = async (client: ElastiCacheClient, { id, vpc }: { id: string; vpc: string }) => {
+  const { DescribeSecurityGroupsResponse: result } = await callEc2(client, {
     Action: 'DescribeSecurityGroups',
     Version: '2016-11-15',
     'Filter.1.Name': 'group-id',
@@ -15,7 +15,7 @@ export const isSecurityGroupIn = async (client: ElastiCacheClient, { id, vpc }: 
     'Filter.2.Name': 'vpc-id',
     'Filter.2.Value.1': vpc,
   });
-  return answer.securityGroupInfo?.item?.groupId === id;
+  return result.securityGroupInfo?.item?.groupId === id;
 };
 
 /**
@@ -29,8 +29,8 @@ export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint
     'Filter.1.Name': 'subnet-id',
     'Filter.1.Value.1': id,
   };
-  const { DescribeSubnetsResponse: answer } = await askEc2(client, form, endpoint);
-  const subnet = answer.subnetSet?.item;
+  const { DescribeSubnetsResponse: result } = await callEc2(client, form, endpoint);
+  const subnet = result.subnetSet?.item;
   if (subnet?.subnetId !== id) return undefined;
   const range: string | undefined = subnet.cidrBlock;
   const zone: string | undefined = subnet.availabilityZone;
@@ -58,27 +58,27 @@ export const readSecurityGroup = async (
 ): Promise<SecurityGroupRules | undefined> => {
   const filter = { 'Filter.1.Name': 'group-id', 'Filter.1.Value.1': id };
   const form = { Action: 'DescribeSecurityGroups', Version: '2016-11-15', ...filter };
-  const { DescribeSecurityGroupsResponse: answer } = await askEc2(client, form, endpoint);
-  const group = answer.securityGroupInfo?.item;
+  const { DescribeSecurityGroupsResponse: result } = await callEc2(client, form, endpoint);
+  const group = result.securityGroupInfo?.item;
   if (group?.groupId !== id || group.ipPermissions === undefined) return undefined;
-  return { ingress: rulesIn(group.ipPermissions), egress: rulesIn(group.ipPermissionsEgress) };
+  return { ingress: parseRules(group.ipPermissions), egress: parseRules(group.ipPermissionsEgress) };
 };
 
-const rulesIn = (permissions: unknown): readonly SecurityRule[] =>
-  itemsOf(permissions).map(({ ipProtocol, fromPort, toPort, groups, ipRanges, prefixListIds }) => ({
+const parseRules = (permissions: unknown): readonly SecurityRule[] =>
+  toItems(permissions).map(({ ipProtocol, fromPort, toPort, groups, ipRanges, prefixListIds }) => ({
     protocol: String(ipProtocol),
     fromPort: Number(fromPort),
     toPort: Number(toPort),
-    groups: itemsOf(groups).map(({ groupId }) => String(groupId)),
-    ranges: itemsOf(ipRanges).map(({ cidrIp }) => String(cidrIp)),
-    hasPrefixList: itemsOf(prefixListIds).length > 0,
+    groups: toItems(groups).map(({ groupId }) => String(groupId)),
+    ranges: toItems(ipRanges).map(({ cidrIp }) => String(cidrIp)),
+    hasPrefixList: toItems(prefixListIds).length > 0,
   }));
 
 /** The XML parser only returns an array if there is more than one item. */
-const itemsOf = (list: unknown): readonly Record<string, unknown>[] => [Object(list).item ?? []].flat();
+const toItems = (list: unknown): readonly Record<string, unknown>[] => [Object(list).item ?? []].flat();
 
 /** Calls EC2 with the Region, signer and timeouts of another client. The EC2 client would add 570 KB to a bundle. */
-const askEc2 = async ({ config }: ElastiCacheClient, form: Record<string, string>, endpoint?: string) => {
+const callEc2 = async ({ config }: ElastiCacheClient, form: Record<string, string>, endpoint?: string) => {
   const signingRegion = await config.region();
   const { url } = config.endpointProvider({ Region: signingRegion, UseFIPS: false, UseDualStack: false });
   const { protocol, host, hostname, port, pathname } = new URL(
@@ -96,14 +96,14 @@ const askEc2 = async ({ config }: ElastiCacheClient, form: Record<string, string
   const { response } = await config.requestHandler.handle(new HttpRequest(signed));
   const text = (await collectBody(response.body, config)).transformToString();
   if (response.statusCode === 200) return parseXML(text);
-  const { Code: name = 'Error', Message: message } = errorIn(text);
+  const { Code: name = 'Error', Message: message } = parseError(text);
   throw Object.assign(new Error(message), { name, $metadata: { httpStatusCode: response.statusCode } });
 };
 
 /**
  * A proxy or load balancer may respond with something other than EC2's XML. In that case, only the status code is used.
  */
-const errorIn = (text: string): { readonly Code?: string; readonly Message?: string } => {
+const parseError = (text: string): { readonly Code?: string; readonly Message?: string } => {
   try {
     return parseXML(text).Response?.Errors?.Error ?? {};
   } catch {

@@ -11,11 +11,11 @@ import {
 import type { Adapter } from '../middleware/runtime.ts';
 import type { ContainerView, DeploymentView, Ecs, ServiceView } from '../restart-ports.ts';
 import { attempt } from '../shared/call-result.ts';
-import { groupIdOf, hostsIn } from '../shared/host.ts';
+import { clusterIdFromHost, extractHosts } from '../shared/host.ts';
 import { whileThrottled } from '../shared/while-throttled.ts';
-import { clientsOf } from './clients.ts';
-import { given, unless } from './given.ts';
+import { createClientCache } from './clients.ts';
 import { inBatches } from './in-batches.ts';
+import { ignoreError, requireField } from './responses.ts';
 
 /** The maximum number of services in one `DescribeServices` call. */
 const maxServices = 10;
@@ -26,24 +26,24 @@ const maxServices = 10;
  */
 export const ecs: Adapter<Ecs> = (runtime) => {
   const { region } = runtime.settings;
-  const client = clientsOf(runtime, (options) => new ECSClient(options));
+  const client = createClientCache(runtime, (options) => new ECSClient(options));
 
   const describe = inBatches(runtime, maxServices, async (cluster: string, names: readonly string[]) => {
     const command = new DescribeServicesCommand({ cluster, services: [...names] });
     const { services = [], failures = [] } = {
-      ...(await unless('ClusterNotFoundException', client(region).send(command))),
+      ...(await ignoreError('ClusterNotFoundException', client(region).send(command))),
     };
     const failure = failures.find(({ reason }) => reason !== 'MISSING');
     if (failure) throw new Error(`ECS could not describe ${failure.arn}: ${failure.reason}`);
     // ECS keeps listing a deleted service for a while, even alongside a new service with the same name.
     const active = services.filter(({ status }) => status === 'ACTIVE');
-    return new Map(active.map((each) => [given(each.serviceName, 'a name'), viewOf(each)]));
+    return new Map(active.map((each) => [requireField(each.serviceName, 'a name'), toServiceView(each)]));
   });
   // Task definition revisions are immutable, so they can be cached.
   const definitions = new Map<string, readonly ContainerView[]>();
   const readContainers = async (arn: string): Promise<readonly ContainerView[]> => {
     const { taskDefinition } = await client(region).send(new DescribeTaskDefinitionCommand({ taskDefinition: arn }));
-    const containers = given(taskDefinition?.containerDefinitions, 'containers').map(containerOf);
+    const containers = requireField(taskDefinition?.containerDefinitions, 'containers').map(toContainerView);
     definitions.set(arn, containers);
     return containers;
   };
@@ -68,16 +68,16 @@ export const ecs: Adapter<Ecs> = (runtime) => {
 
     restart: ({ cluster, service }) =>
       attempt(async () => {
-        const answer = await whileThrottled(runtime, () =>
+        const response = await whileThrottled(runtime, () =>
           client(region, 'restart').send(new UpdateServiceCommand({ cluster, service, forceNewDeployment: true })),
         );
-        return answer.service?.deployments?.find(({ status }) => status === 'PRIMARY')?.id;
+        return response.service?.deployments?.find(({ status }) => status === 'PRIMARY')?.id;
       }),
   };
 };
 
 /** The defaults come from https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html */
-const viewOf = (service: Service): ServiceView => {
+const toServiceView = (service: Service): ServiceView => {
   const {
     strategy = 'ROLLING',
     minimumHealthyPercent = 100,
@@ -88,9 +88,9 @@ const viewOf = (service: Service): ServiceView => {
     ...service.deploymentConfiguration,
   };
   return {
-    desired: given(service.desiredCount, 'a desired count'),
-    tasks: given(service.runningCount, 'a task count') + (service.pendingCount ?? 0),
-    deployments: (service.deployments ?? []).map(deploymentOf),
+    desired: requireField(service.desiredCount, 'a desired count'),
+    tasks: requireField(service.runningCount, 'a task count') + (service.pendingCount ?? 0),
+    deployments: (service.deployments ?? []).map(toDeploymentView),
     // In Express Mode, only the deployment specifies the task definition.
     taskDefinition:
       service.deployments?.find(({ status }) => status === 'PRIMARY')?.taskDefinition ?? service.taskDefinition,
@@ -104,23 +104,23 @@ const viewOf = (service: Service): ServiceView => {
   };
 };
 
-const containerOf = (container: ContainerDefinition): ContainerView => {
+const toContainerView = (container: ContainerDefinition): ContainerView => {
   const { secrets = [], environment = [], entryPoint = [], command = [] } = container;
   const texts = [...environment, { name: undefined, value: [...entryPoint, ...command].join(' ') }];
   return {
-    name: given(container.name, 'a name'),
-    image: given(container.image, 'an image'),
+    name: requireField(container.name, 'a name'),
+    image: requireField(container.image, 'an image'),
     reads: secrets.flatMap(({ valueFrom }) => valueFrom ?? []),
     fixedHosts: texts.flatMap(({ name: variable, value = '' }) =>
-      hostsIn(value, (host) => groupIdOf(host) !== undefined).map((host) => ({ variable, host })),
+      extractHosts(value, (host) => clusterIdFromHost(host) !== undefined).map((host) => ({ variable, host })),
     ),
   };
 };
 
-const deploymentOf = (deployment: Deployment): DeploymentView => ({
-  id: given(deployment.id, 'a deployment id'),
+const toDeploymentView = (deployment: Deployment): DeploymentView => ({
+  id: requireField(deployment.id, 'a deployment id'),
   isPrimary: deployment.status === 'PRIMARY',
-  createdAt: given(deployment.createdAt, 'a deployment time'),
+  createdAt: requireField(deployment.createdAt, 'a deployment time'),
   rollout: deployment.rolloutState,
   rolloutReason: deployment.rolloutStateReason,
   running: deployment.runningCount ?? 0,

@@ -3,8 +3,8 @@ import { variables } from '../contract/settings.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
 import type { Executions } from '../ports.ts';
-import { clientsOf } from './clients.ts';
-import { given, unless } from './given.ts';
+import { createClientCache } from './clients.ts';
+import { ignoreError, requireField } from './responses.ts';
 
 /**
  * Only these statuses guarantee that an execution will never act again. PENDING_REDRIVE does not, and neither does any
@@ -15,7 +15,7 @@ export const hasEnded = (status = ''): boolean => ['SUCCEEDED', 'FAILED', 'TIMED
 /** Step Functions in this Region. https://docs.aws.amazon.com/step-functions/latest/apireference/ */
 export const executions: Adapter<Executions> = (runtime) => {
   const { region, stateMachineArn } = runtime.settings;
-  const client = clientsOf(runtime, (options) => new SFNClient(options));
+  const client = createClientCache(runtime, (options) => new SFNClient(options));
 
   return {
     start: async (name, input) => {
@@ -24,15 +24,17 @@ export const executions: Adapter<Executions> = (runtime) => {
         name,
         input,
       });
-      return (await unless('ExecutionAlreadyExists', client(region).send(command))) ? 'started' : 'already-started';
+      return (await ignoreError('ExecutionAlreadyExists', client(region).send(command)))
+        ? 'started'
+        : 'already-started';
     },
 
     status: async (executionArn) => {
       const command = new DescribeExecutionCommand({ executionArn });
-      const found = await unless('ExecutionDoesNotExist', client(region).send(command));
+      const found = await ignoreError('ExecutionDoesNotExist', client(region).send(command));
       if (!found) return { state: 'gone' };
       return hasEnded(found.status)
-        ? { state: 'ended', at: given(found.stopDate, 'a stop date') }
+        ? { state: 'ended', at: requireField(found.stopDate, 'a stop date') }
         : { state: 'running' };
     },
   };

@@ -1,9 +1,9 @@
 import { DeleteObjectCommand, HeadObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3';
-import { namesIn } from '../contract/deployment.ts';
+import { deploymentNames } from '../contract/deployment.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Flags } from '../ports.ts';
-import { clientsOf } from './clients.ts';
-import { given, unless } from './given.ts';
+import { createClientCache } from './clients.ts';
+import { ignoreError, requireField } from './responses.ts';
 
 /**
  * Takeover flags, which are empty objects in this Region's flag bucket.
@@ -11,13 +11,13 @@ import { given, unless } from './given.ts';
  */
 export const flags: Adapter<Flags> = (runtime) => {
   const { region, config } = runtime.settings;
-  const client = clientsOf(runtime, (options) => new S3Client(options));
-  const Bucket = namesIn(config).flagBucket(region);
+  const client = createClientCache(runtime, (options) => new S3Client(options));
+  const Bucket = deploymentNames(config).flagBucket(region);
   return {
     // Uses the short timeout for cross-Region calls, because the next pass will read the flag again.
     read: async (Key) => {
-      const found = await unless('NotFound', client(region, 'there').send(new HeadObjectCommand({ Bucket, Key })));
-      return found && given(found.LastModified, 'a time');
+      const found = await ignoreError('NotFound', client(region, 'there').send(new HeadObjectCommand({ Bucket, Key })));
+      return found && requireField(found.LastModified, 'a time');
     },
     raise: async (Key) => void (await client(region).send(new PutObjectCommand({ Bucket, Key, Body: '' }))),
     remove: async (Key) => void (await client(region).send(new DeleteObjectCommand({ Bucket, Key }))),

@@ -1,22 +1,22 @@
 import { GetAccountSettingsCommand, InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import * as z from 'zod';
-import { About, type ReconcileRequest } from '../contract/between-regions.ts';
-import { namesIn } from '../contract/deployment.ts';
+import { type ReconcileRequest, RegionInfo } from '../contract/between-regions.ts';
+import { deploymentNames } from '../contract/deployment.ts';
 import { SettingMissing } from '../contract/errors.ts';
-import { FenceAnswer } from '../contract/fence.ts';
+import { FenceResponse } from '../contract/fence.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
-import { TouchAnswer } from '../contract/touch.ts';
-import { WitnessAnswer } from '../contract/witness.ts';
+import { TouchResponse } from '../contract/touch.ts';
+import { WitnessResponse } from '../contract/witness.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Functions } from '../ports.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 import type { CallProfile } from './deadlines.ts';
 
 /** Invokes our Lambda functions by their fixed names. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html */
 export const functions: Adapter<Functions> = (runtime) => {
   const { region, config } = runtime.settings;
-  const client = clientsOf(runtime, (options) => new LambdaClient(options));
+  const client = createClientCache(runtime, (options) => new LambdaClient(options));
 
   const invoke = async <T>(
     callee: { in: Region; name: string; profile?: CallProfile },
@@ -26,35 +26,37 @@ export const functions: Adapter<Functions> = (runtime) => {
     const { FunctionError, Payload } = await client(callee.in, callee.profile ?? 'invoke').send(
       new InvokeCommand({ FunctionName: callee.name, Payload: JSON.stringify(payload) }),
     );
-    const answer: unknown = JSON.parse(Payload?.transformToString() || 'null');
-    if (FunctionError !== undefined) throw failureOf(callee.name, answer);
-    return schema.parse(answer);
+    const response: unknown = JSON.parse(Payload?.transformToString() || 'null');
+    if (FunctionError !== undefined) throw toFunctionError(callee.name, response);
+    return schema.parse(response);
   };
-  const [questions, nudges] = [sharedCalls<About>(), sharedCalls<unknown>()];
-  const askReconcile = (other: Region, datastore?: string): Promise<About> => {
+  const [sharedQueries, sharedNudges] = [deduplicateCalls<RegionInfo>(), deduplicateCalls<unknown>()];
+  const queryReconcile = (other: Region, datastore?: string): Promise<RegionInfo> => {
     const request: ReconcileRequest = { about: 'deployment', datastore };
-    return questions([other, request], () => invoke({ in: other, name: namesIn(config).reconcile }, request, About));
+    return sharedQueries([other, request], () =>
+      invoke({ in: other, name: deploymentNames(config).reconcile }, request, RegionInfo),
+    );
   };
 
   return {
     touch: (datastore, request, there) => {
       const where = there === undefined ? { in: region } : ({ in: there, profile: 'testWrite' } as const);
-      return invoke({ ...where, name: names.touchCache(datastore) }, request, TouchAnswer);
+      return invoke({ ...where, name: names.touchCache(datastore) }, request, TouchResponse);
     },
 
     witness: async (request) => {
       if (config.witness === undefined) throw new SettingMissing('witness: not in failover.config.ts');
-      return invoke({ in: config.witness, name: namesIn(config).witness }, request, WitnessAnswer);
+      return invoke({ in: config.witness, name: deploymentNames(config).witness }, request, WitnessResponse);
     },
 
     fence: async (there, request) => {
       const callee = { in: there, name: names.fenceCache(request.datastore) };
       const { count, ...plain } = request;
-      if (!count) return invoke(callee, plain, FenceAnswer);
+      if (!count) return invoke(callee, plain, FenceResponse);
       // An earlier version would fail on `count`. If `warmUp` is also present, that version does nothing and returns
       // `warm`.
-      const answer = await invoke(callee, { ...request, warmUp: false }, FenceAnswer.or(z.literal('warm')));
-      return answer === 'warm' ? invoke(callee, plain, FenceAnswer) : answer;
+      const response = await invoke(callee, { ...request, warmUp: false }, FenceResponse.or(z.literal('warm')));
+      return response === 'warm' ? invoke(callee, plain, FenceResponse) : response;
     },
 
     warmFence: async (datastore) => {
@@ -64,19 +66,20 @@ export const functions: Adapter<Functions> = (runtime) => {
 
     nudge: async (other, input = {}) => {
       const event = {
-        FunctionName: namesIn(config).reconcile,
+        FunctionName: deploymentNames(config).reconcile,
         InvocationType: 'Event',
         Payload: JSON.stringify(input),
       } as const;
-      await nudges([other, input], () => client(other, 'there').send(new InvokeCommand(event)));
+      await sharedNudges([other, input], () => client(other, 'there').send(new InvokeCommand(event)));
     },
 
-    deploymentIn: async (other) => (await askReconcile(other)).deployment,
-    isAnnouncingIn: async (other, datastore) => (await askReconcile(other)).announces?.includes(datastore) ?? false,
-    isDatingIn: async (other) => (await askReconcile(other)).datesMoves ?? false,
-    obstaclesIn: async (other, datastore) => (await askReconcile(other, datastore)).obstacles ?? [],
-    inabilityIn: async (other, datastore) => (await askReconcile(other, datastore)).inability,
-    pauseIn: async (other, datastore) => (await askReconcile(other, datastore)).gameDayPause,
+    getDeploymentId: async (other) => (await queryReconcile(other)).deployment,
+    announcesPrimaryIn: async (other, datastore) =>
+      (await queryReconcile(other)).announces?.includes(datastore) ?? false,
+    usesClockEpochsIn: async (other) => (await queryReconcile(other)).datesMoves ?? false,
+    listFailoverBlockers: async (other, datastore) => (await queryReconcile(other, datastore)).obstacles ?? [],
+    getIneligibilityReason: async (other, datastore) => (await queryReconcile(other, datastore)).inability,
+    pauseIn: async (other, datastore) => (await queryReconcile(other, datastore)).gameDayPause,
 
     concurrency: async () => {
       const { AccountLimit } = await client(region, 'here').send(new GetAccountSettingsCommand({}));
@@ -88,12 +91,12 @@ export const functions: Adapter<Functions> = (runtime) => {
 /**
  * Merges identical concurrent calls into one, because all datastores in a pass call another Region at the same time.
  */
-const sharedCalls = <T>(): ((identity: unknown, call: () => Promise<T>) => Promise<T>) => {
-  const underWay = new Map<string, Promise<T>>();
+const deduplicateCalls = <T>(): ((identity: unknown, call: () => Promise<T>) => Promise<T>) => {
+  const inFlight = new Map<string, Promise<T>>();
   return (identity, call) => {
     const key = JSON.stringify(identity);
-    const sent = underWay.get(key) ?? call().finally(() => underWay.delete(key));
-    underWay.set(key, sent);
+    const sent = inFlight.get(key) ?? call().finally(() => inFlight.delete(key));
+    inFlight.set(key, sent);
     return sent;
   };
 };
@@ -101,7 +104,7 @@ const sharedCalls = <T>(): ((identity: unknown, call: () => Promise<T>) => Promi
 /**
  * Rebuilds an invoked function's error under its original name. The code distinguishes it from a Lambda service error.
  */
-const failureOf = (name: string, answer: unknown): Error => {
-  const { errorType, errorMessage } = { errorType: 'FunctionError', errorMessage: 'no message', ...Object(answer) };
+const toFunctionError = (name: string, response: unknown): Error => {
+  const { errorType, errorMessage } = { errorType: 'FunctionError', errorMessage: 'no message', ...Object(response) };
   return Object.assign(new Error(`${name}: ${errorMessage}`), { name: String(errorType), code: 'FunctionError' });
 };

@@ -21,7 +21,7 @@ const gatherMs = 10;
 export const inBatches = <T>(
   { clock }: Pick<Runtime, 'clock'>,
   maxKeys: number,
-  readSome: (scope: string, keys: readonly string[]) => Promise<ReadonlyMap<string, T>>,
+  readBatch: (scope: string, keys: readonly string[]) => Promise<ReadonlyMap<string, T>>,
 ): ((scope: string, key: string) => Promise<T | undefined>) => {
   const open = new Map<string, Batch<T>>();
 
@@ -29,7 +29,7 @@ export const inBatches = <T>(
     const keys = new Set<string>();
     const send = () => {
       if (open.get(scope)?.keys === keys) open.delete(scope);
-      return readSome(scope, [...keys]);
+      return readBatch(scope, [...keys]);
     };
     return { dueAt: clock.now().getTime() + gatherMs, keys, values: clock.sleep(gatherMs).then(send) };
   };

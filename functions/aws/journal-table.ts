@@ -1,12 +1,12 @@
 import { DynamoDBClient, GetItemCommand, PutItemCommand, UpdateItemCommand } from '@aws-sdk/client-dynamodb';
 import type * as z from 'zod';
-import { problems } from '../contract/problems.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import { variables } from '../contract/settings.ts';
 import type { Runtime } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
-import { clientsOf } from './clients.ts';
-import { unless } from './given.ts';
+import { createClientCache } from './clients.ts';
 import { fromItem, toAttribute, toItem } from './items.ts';
+import { ignoreError } from './responses.ts';
 
 /** An item's key: partition key `datastore` and sort key `item`. */
 interface Key {
@@ -26,7 +26,7 @@ interface Change {
 export const journalTable = (runtime: Runtime) => {
   const { region, journalTable } = runtime.settings;
   const TableName = required(journalTable, variables.journalTable);
-  const client = clientsOf(runtime, (options) => new DynamoDBClient(options));
+  const client = createClientCache(runtime, (options) => new DynamoDBClient(options));
 
   return {
     /**
@@ -41,7 +41,7 @@ export const journalTable = (runtime: Runtime) => {
       const { item: _, ...members } = fromItem(Item);
       const parsed = schema.safeParse(members);
       if (parsed.success) return parsed.data;
-      throw new Error(`journal item ${key.datastore}/${key.item}: ${problems(parsed.error, 'item')}`);
+      throw new Error(`journal item ${key.datastore}/${key.item}: ${formatZodIssues(parsed.error, 'item')}`);
     },
 
     write: async (key: Key, members: object): Promise<void> => {
@@ -57,13 +57,13 @@ export const journalTable = (runtime: Runtime) => {
         ExpressionAttributeNames: { '#member': member },
         ...(was !== undefined && { ExpressionAttributeValues: { ':was': toAttribute(was) } }),
       });
-      await unless('ConditionalCheckFailedException', client(region).send(command));
+      await ignoreError('ConditionalCheckFailedException', client(region).send(command));
     },
 
     /** An atomic compare-and-set. Returns false if the condition failed and nothing was written. */
     change: async (key: Key, { set, remove, when, values }: Change): Promise<boolean> => {
       const update = [set && `SET ${set}`, remove && `REMOVE ${remove}`].filter(Boolean).join(' ');
-      const given = Object.entries(values).filter(([, value]) => value !== undefined);
+      const definedValues = Object.entries(values).filter(([, value]) => value !== undefined);
       const command = new UpdateItemCommand({
         TableName,
         Key: toItem(key),
@@ -73,11 +73,13 @@ export const journalTable = (runtime: Runtime) => {
         ExpressionAttributeNames: Object.fromEntries(
           [...`${update} ${when}`.matchAll(/#(\w+)/g)].map(([placeholder, name]) => [placeholder, name ?? '']),
         ),
-        ...(given.length > 0 && {
-          ExpressionAttributeValues: Object.fromEntries(given.map(([name, value]) => [`:${name}`, toAttribute(value)])),
+        ...(definedValues.length > 0 && {
+          ExpressionAttributeValues: Object.fromEntries(
+            definedValues.map(([name, value]) => [`:${name}`, toAttribute(value)]),
+          ),
         }),
       });
-      return (await unless('ConditionalCheckFailedException', client(region).send(command))) !== undefined;
+      return (await ignoreError('ConditionalCheckFailedException', client(region).send(command))) !== undefined;
     },
   };
 };

@@ -29,7 +29,7 @@ const isOpenRequest = `#approval.#owner = :owner AND #approval.#askedAt = :asked
   AND #approval.#expiresAt >= :calledAt AND attribute_not_exists(#approval.#declinedAt)
   AND (attribute_not_exists(#approval.#usedAt) OR #approval.#usedAt = :calledAt)`;
 
-const isIntentOfEpoch = '#intent.#epoch.#counter = :counter AND #intent.#epoch.#region = :region';
+const isIntentForEpoch = '#intent.#epoch.#counter = :counter AND #intent.#epoch.#region = :region';
 
 /** DynamoDB, one table per Region. https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/ */
 export const journal: Adapter<Journal> = (runtime) => {
@@ -45,10 +45,11 @@ export const journal: Adapter<Journal> = (runtime) => {
      * waiting keeps its claim.
      */
     claim: (datastore, { claim, from }) => {
-      const exactly = '#claim.#owner = :fromOwner AND #claim.#since = :fromSince AND #claim.#yielding = :fromYielding';
+      const isSameClaim =
+        '#claim.#owner = :fromOwner AND #claim.#since = :fromSince AND #claim.#yielding = :fromYielding';
       return table.change(incident(datastore), {
         set: '#claim = :claim',
-        when: `attribute_not_exists(#claim) OR #claim.#owner = :owner${from === undefined ? '' : ` OR (${exactly})`}`,
+        when: `attribute_not_exists(#claim) OR #claim.#owner = :owner${from === undefined ? '' : ` OR (${isSameClaim})`}`,
         values: {
           claim,
           owner: claim.owner,
@@ -66,7 +67,7 @@ export const journal: Adapter<Journal> = (runtime) => {
         values: { owner, yielding },
       }),
 
-    noteMoot: (datastore, owner, mootAt) =>
+    recordObsoleteRequest: (datastore, owner, mootAt) =>
       table.change(incident(datastore), {
         set: '#claim.#mootAt = :mootAt',
         when: '#claim.#owner = :owner',
@@ -95,7 +96,7 @@ export const journal: Adapter<Journal> = (runtime) => {
           owner: intent.owner,
           calledAt: intent.calledAt,
           askedAt: approval?.askedAt,
-          ...pair(intent.epoch),
+          ...epochValues(intent.epoch),
         },
       }),
 
@@ -113,7 +114,7 @@ export const journal: Adapter<Journal> = (runtime) => {
         values: { owner, at },
       }),
 
-    noteDecline: (datastore, owner, declinedAt) =>
+    recordDecline: (datastore, owner, declinedAt) =>
       table.change(incident(datastore), {
         set: '#approval.#declinedAt = :declinedAt',
         when: '#approval.#owner = :owner AND attribute_not_exists(#approval.#usedAt)',
@@ -124,22 +125,22 @@ export const journal: Adapter<Journal> = (runtime) => {
      * Allows one separation call per epoch, only by the claim's owner. A retry of our own attempt is accepted, because
      * the response may have been lost.
      */
-    noteSeparation: (datastore, epoch, { calledAt, approval: { owner, askedAt } }) =>
+    recordSeparation: (datastore, epoch, { calledAt, approval: { owner, askedAt } }) =>
       table.change(incident(datastore), {
         set: '#intent.#separateCalledAt = :calledAt, #approval.#usedAt = :calledAt',
-        when: `#claim.#owner = :owner AND #intent.#owner = :owner AND ${isIntentOfEpoch} AND ${isOpenRequest}
+        when: `#claim.#owner = :owner AND #intent.#owner = :owner AND ${isIntentForEpoch} AND ${isOpenRequest}
           AND (attribute_not_exists(#intent.#separateCalledAt) OR #intent.#separateCalledAt = :calledAt)`,
-        values: { owner, calledAt, askedAt, ...pair(epoch) },
+        values: { owner, calledAt, askedAt, ...epochValues(epoch) },
       }),
 
     /** Progress is tied to an epoch, so that a late writer cannot mark a newer intent as done. */
-    noteProgress: async (datastore, epoch, progress) => {
-      const noted = Object.entries(progress).filter(([, at]) => at !== undefined);
-      if (noted.length === 0) return true;
+    recordProgress: async (datastore, epoch, progress) => {
+      const entries = Object.entries(progress).filter(([, at]) => at !== undefined);
+      if (entries.length === 0) return true;
       return table.change(incident(datastore), {
-        set: noted.map(([name]) => `#intent.#${name} = :${name}`).join(', '),
-        when: isIntentOfEpoch,
-        values: { ...Object.fromEntries(noted), ...pair(epoch) },
+        set: entries.map(([name]) => `#intent.#${name} = :${name}`).join(', '),
+        when: isIntentForEpoch,
+        values: { ...Object.fromEntries(entries), ...epochValues(epoch) },
       });
     },
 
@@ -147,7 +148,7 @@ export const journal: Adapter<Journal> = (runtime) => {
       await table.change(incident(datastore), {
         set: '#epoch = :epoch',
         when: isHigher,
-        values: { epoch, ...pair(epoch) },
+        values: { epoch, ...epochValues(epoch) },
       });
     },
 
@@ -158,7 +159,7 @@ export const journal: Adapter<Journal> = (runtime) => {
         values: { outage: to, revision: from?.revision },
       }),
 
-    notePause: async (datastore, pause) => {
+    recordPause: async (datastore, pause) => {
       await table.change(incident(datastore), {
         set: '#gameDayPause = :pause',
         when: 'attribute_not_exists(#gameDayPause) OR #gameDayPause.#since <= :since',
@@ -188,4 +189,4 @@ export const journal: Adapter<Journal> = (runtime) => {
   };
 };
 
-const pair = ({ counter, region }: Epoch) => ({ counter, region });
+const epochValues = ({ counter, region }: Epoch) => ({ counter, region });

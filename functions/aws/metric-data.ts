@@ -1,6 +1,6 @@
 import { type CloudWatchClient, GetMetricDataCommand, type MetricDataQuery } from '@aws-sdk/client-cloudwatch';
-import { given } from './given.ts';
 import { allPages } from './paginate.ts';
+import { requireField } from './responses.ts';
 
 export interface DataPoint {
   readonly at: Date;
@@ -38,8 +38,11 @@ export const readMetricData = async (
   for (const result of pages.flatMap((page) => page.MetricDataResults ?? [])) {
     const { Id, Timestamps = [], Values = [], StatusCode } = result;
     if (StatusCode === 'InternalError' || StatusCode === 'Forbidden') throw new Error(`${Id}: ${StatusCode}`);
-    const more = Timestamps.map((at, index) => ({ at: given(at, 'a time'), value: given(Values[index], 'a value') }));
-    const id = given(Id, 'a query id');
+    const more = Timestamps.map((at, index) => ({
+      at: requireField(at, 'a time'),
+      value: requireField(Values[index], 'a value'),
+    }));
+    const id = requireField(Id, 'a query id');
     points.set(id, [...(points.get(id) ?? []), ...more]);
   }
   return points;

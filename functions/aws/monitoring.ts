@@ -9,13 +9,13 @@ import type { Adapter } from '../middleware/runtime.ts';
 import type { AlarmView, Monitoring } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
 import { hourMs } from '../shared/time.ts';
-import { type AlarmMetric, compositeView, logView, metricOfAlarm, metricView, periodOf } from './alarm-view.ts';
-import { clientsOf } from './clients.ts';
-import { isNamed } from './given.ts';
+import { type AlarmMetric, compositeView, getAlarmMetric, logView, longestPeriod, metricView } from './alarm-view.ts';
+import { createClientCache } from './clients.ts';
 import { nodeMetric, readMetricData } from './metric-data.ts';
 import { allPages } from './paginate.ts';
+import { hasErrorName } from './responses.ts';
 
-const newestValueWithinMs = 180_000;
+const latestValueWindowMs = 180_000;
 /**
  * How far back to read an alarm's values to find when they started breaching. CloudWatch charges the same as for
  * reading only the latest value.
@@ -26,23 +26,23 @@ const historyMs = hourMs;
  * Returns how far back to read an alarm's values, in milliseconds. The value of an expression such as `RUNNING_SUM` may
  * depend on the whole window, so expressions are read over a short window, the way CloudWatch evaluates them.
  */
-const windowOf = (watched: AlarmMetric): number =>
+const lookbackMs = (watched: AlarmMetric): number =>
   Math.max(
-    3 * periodOf(watched) * 1000,
-    watched.queries.some(({ Expression }) => Expression !== undefined) ? newestValueWithinMs : historyMs,
+    3 * longestPeriod(watched) * 1000,
+    watched.queries.some(({ Expression }) => Expression !== undefined) ? latestValueWindowMs : historyMs,
   );
 
 /** CloudWatch. https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/ */
 export const monitoring: Adapter<Monitoring> = (runtime) => {
   const { clock, settings } = runtime;
-  const client = clientsOf(runtime, (options) => new CloudWatchClient(options));
+  const client = createClientCache(runtime, (options) => new CloudWatchClient(options));
   const last = (ms: number) => ({ from: new Date(clock.now().getTime() - ms), to: clock.now() });
 
-  const withData = async (there: CloudWatchClient, alarm: MetricAlarm): Promise<AlarmView> => {
-    const watched = metricOfAlarm(alarm);
+  const withData = async (cloudWatch: CloudWatchClient, alarm: MetricAlarm): Promise<AlarmView> => {
+    const watched = getAlarmMetric(alarm);
     if (watched === undefined) return metricView(alarm, []);
-    const window = last(windowOf(watched));
-    const points = await readMetricData(there, { queries: watched.queries, ...window });
+    const window = last(lookbackMs(watched));
+    const points = await readMetricData(cloudWatch, { queries: watched.queries, ...window });
     return metricView(alarm, points.get(watched.id) ?? []);
   };
 
@@ -52,11 +52,11 @@ export const monitoring: Adapter<Monitoring> = (runtime) => {
         // Unless both types are requested, CloudWatch omits composite alarms.
         const pages = await describe(client(region), names, ['MetricAlarm', 'CompositeAlarm']);
         const composites = pages.flatMap((page) => page.CompositeAlarms ?? []).map(compositeView);
-        const plain = pages.flatMap((page) => page.MetricAlarms ?? []);
-        const found = [...composites.map(({ name }) => name), ...plain.map(({ AlarmName }) => AlarmName)];
+        const metricAlarms = pages.flatMap((page) => page.MetricAlarms ?? []);
+        const found = [...composites.map(({ name }) => name), ...metricAlarms.map(({ AlarmName }) => AlarmName)];
         const missing = names.filter((name) => !found.includes(name));
         const others = await Promise.all([
-          ...plain.map((alarm) => withData(client(region), alarm)),
+          ...metricAlarms.map((alarm) => withData(client(region), alarm)),
           readLogAlarms(client(region), missing),
         ]);
         return [...composites, ...others.flat()];
@@ -66,24 +66,24 @@ export const monitoring: Adapter<Monitoring> = (runtime) => {
       attempt(async () => {
         if (nodes.length === 0) return undefined;
         const points = await readMetricData(client(settings.region), {
-          queries: nodes.map(lagOf),
-          ...last(newestValueWithinMs),
+          queries: nodes.map(lagQuery),
+          ...last(latestValueWindowMs),
         });
-        const newest = [...points.values()].flatMap(([point]) => (point === undefined ? [] : [point.value]));
-        return newest.length === 0 ? undefined : Math.max(...newest);
+        const latest = [...points.values()].flatMap(([point]) => (point === undefined ? [] : [point.value]));
+        return latest.length === 0 ? undefined : Math.max(...latest);
       }),
   };
 };
 
 const describe = async (
-  there: CloudWatchClient,
+  cloudWatch: CloudWatchClient,
   names: readonly string[],
   AlarmTypes: AlarmType[],
 ): Promise<readonly DescribeAlarmsOutput[]> => {
   // Without names, CloudWatch would return every alarm.
   if (names.length === 0) return [];
   return allPages(
-    (NextToken) => there.send(new DescribeAlarmsCommand({ AlarmNames: [...names], AlarmTypes, NextToken })),
+    (NextToken) => cloudWatch.send(new DescribeAlarmsCommand({ AlarmNames: [...names], AlarmTypes, NextToken })),
     (page) => page.NextToken,
   );
 };
@@ -92,11 +92,11 @@ const describe = async (
  * A Region that does not support log alarms may reject the type, so they are read in a separate call that is allowed to
  * fail.
  */
-const readLogAlarms = async (there: CloudWatchClient, names: readonly string[]): Promise<readonly AlarmView[]> => {
+const readLogAlarms = async (cloudWatch: CloudWatchClient, names: readonly string[]): Promise<readonly AlarmView[]> => {
   try {
-    return (await describe(there, names, ['LogAlarm'])).flatMap((page) => page.LogAlarms ?? []).map(logView);
+    return (await describe(cloudWatch, names, ['LogAlarm'])).flatMap((page) => page.LogAlarms ?? []).map(logView);
   } catch (error) {
-    if (['ValidationError', 'ValidationException'].some((name) => isNamed(error, name))) return [];
+    if (['ValidationError', 'ValidationException'].some((name) => hasErrorName(error, name))) return [];
     throw error;
   }
 };
@@ -105,7 +105,7 @@ const readLogAlarms = async (there: CloudWatchClient, names: readonly string[]):
  * The nodes in the secondary Region publish this metric once a minute.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/CacheMetrics.Redis.html
  */
-const lagOf = (node: string, index: number) => ({
+const lagQuery = (node: string, index: number) => ({
   Id: `node${index}`,
   MetricStat: { Metric: nodeMetric('GlobalDatastoreReplicationLag', node), Period: 60, Stat: 'Maximum' },
 });

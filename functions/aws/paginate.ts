@@ -9,14 +9,14 @@ const maxPages = 50;
  * complete. `next` returns the marker for the next page, or nothing on the last page.
  */
 export const allPages = async <Page>(
-  ask: (marker: string | undefined) => Promise<Page>,
+  fetchPage: (marker: string | undefined) => Promise<Page>,
   next: (page: Page) => string | undefined,
 ): Promise<readonly Page[]> => {
   const pages: Page[] = [];
   let marker: string | undefined;
   do {
     if (pages.length === maxPages) throw new Error(`AWS returned more than ${maxPages} pages`);
-    const page = await ask(marker);
+    const page = await fetchPage(marker);
     pages.push(page);
     // Some services return an empty marker on the last page.
     marker = next(page) || undefined;
@@ -32,5 +32,6 @@ export type Listing<Member extends string> = { [Key in Member]?: unknown[] | und
 /** Returns the items from all pages of an ElastiCache list response. */
 export const allItems = async <Member extends string, Page extends Listing<Member>>(
   member: Member,
-  ask: (Marker: string | undefined) => Promise<Page>,
-) => (await allPages(ask, (page) => page.Marker)).flatMap((page) => page[member] ?? []) as NonNullable<Page[Member]>;
+  fetchPage: (Marker: string | undefined) => Promise<Page>,
+) =>
+  (await allPages(fetchPage, (page) => page.Marker)).flatMap((page) => page[member] ?? []) as NonNullable<Page[Member]>;

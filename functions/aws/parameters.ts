@@ -1,13 +1,13 @@
 import { GetParametersCommand, type Parameter, PutParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
-import { namesIn } from '../contract/deployment.ts';
+import { deploymentNames } from '../contract/deployment.ts';
 import type { Region } from '../contract/region.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Parameters, Parameter as View } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
 import { whileThrottled } from '../shared/while-throttled.ts';
-import { clientsOf } from './clients.ts';
-import { given } from './given.ts';
+import { createClientCache } from './clients.ts';
 import { inBatches } from './in-batches.ts';
+import { requireField } from './responses.ts';
 
 /** The maximum number of names in one `GetParameters` call. */
 const maxNames = 10;
@@ -21,24 +21,26 @@ const maxNames = 10;
 export const parameters: Adapter<Parameters> = (runtime) => {
   const { clock, settings } = runtime;
   // Retries quickly, because clients compete for the same quota and each of them polls once a second.
-  const eagerly = { clock, maxPauseMs: 200 };
-  const client = clientsOf(runtime, (options) => new SSMClient(options));
+  const fastRetries = { clock, maxPauseMs: 200 };
+  const client = createClientCache(runtime, (options) => new SSMClient(options));
 
-  const readSome = async (region: Region, names: readonly string[]): Promise<ReadonlyMap<string, Parameter>> => {
+  const readBatch = async (region: Region, names: readonly string[]): Promise<ReadonlyMap<string, Parameter>> => {
     const { Parameters = [], InvalidParameters = [] } = await client(region).send(
       new GetParametersCommand({ Names: [...names] }),
     );
     // A version is requested as `name:3`. The response returns `:3` as the selector.
-    const found = new Map(Parameters.map((each) => [`${given(each.Name, 'a name')}${each.Selector ?? ''}`, each]));
-    const isWhole = names.every((name) => found.has(name) || InvalidParameters.includes(name));
-    if (!isWhole) throw new Error('the AWS response is missing some of the parameters');
+    const found = new Map(
+      Parameters.map((each) => [`${requireField(each.Name, 'a name')}${each.Selector ?? ''}`, each]),
+    );
+    const isComplete = names.every((name) => found.has(name) || InvalidParameters.includes(name));
+    if (!isComplete) throw new Error('the AWS response is missing some of the parameters');
     return found;
   };
   const read = inBatches(runtime, maxNames, (region: Region, names: readonly string[]) =>
-    region === settings.region ? whileThrottled(eagerly, () => readSome(region, names)) : readSome(region, names),
+    region === settings.region ? whileThrottled(fastRetries, () => readBatch(region, names)) : readBatch(region, names),
   );
-  const readOne: Parameters['read'] = (region, name) => attempt(async () => viewOf(await read(region, name)));
-  const { switchParameter, acknowledgedParameter } = namesIn(settings.config);
+  const readOne: Parameters['read'] = (region, name) => attempt(async () => toParameterView(await read(region, name)));
+  const { switchParameter, acknowledgedParameter } = deploymentNames(settings.config);
 
   return {
     read: readOne,
@@ -49,19 +51,19 @@ export const parameters: Adapter<Parameters> = (runtime) => {
       const { Version } = await whileThrottled(runtime, () =>
         client(settings.region).send(new PutParameterCommand({ Name, Value, Type: 'String', Overwrite: true })),
       );
-      return given(Version, 'a version');
+      return requireField(Version, 'a version');
     },
   };
 };
 
-const viewOf = (parameter: Parameter | undefined): View | undefined => {
+const toParameterView = (parameter: Parameter | undefined): View | undefined => {
   if (!parameter) return undefined;
   const { Value, Version, Type, LastModifiedDate } = parameter;
   if (typeof Value !== 'string' || !Number.isSafeInteger(Version))
     throw new Error('the AWS response is missing a value or its version');
   return {
     value: Value,
-    version: given(Version, 'a version'),
+    version: requireField(Version, 'a version'),
     ...(LastModifiedDate && { changedAt: LastModifiedDate }),
     ...(Type === 'SecureString' && { isEncrypted: true }),
   };

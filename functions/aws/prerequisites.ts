@@ -13,31 +13,35 @@ import {
 } from '@aws-sdk/client-lambda';
 import type { Prerequisites } from '../backup-ports.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 import { readUserGroup } from './cluster-settings.ts';
-import { isSecurityGroupIn, readSubnet } from './ec2.ts';
-import { given, unless } from './given.ts';
+import { isSecurityGroupInVpc, readSubnet } from './ec2.ts';
 import { allItems } from './paginate.ts';
+import { ignoreError, requireField } from './responses.ts';
 
 /**
  * Each call makes a single short attempt, because a dry run may precede an urgent restore. Names are converted to lower
  * case.
  */
 export const prerequisites: Adapter<Prerequisites> = (runtime) => {
-  const client = clientsOf(runtime, (options) => new ElastiCacheClient(options))(runtime.settings.region, 'there');
-  const kms = clientsOf(runtime, (options) => new KMSClient(options))(runtime.settings.region, 'there');
-  const lambda = clientsOf(runtime, (options) => new LambdaClient(options))(runtime.settings.region, 'there');
+  const client = createClientCache(runtime, (options) => new ElastiCacheClient(options))(
+    runtime.settings.region,
+    'there',
+  );
+  const kms = createClientCache(runtime, (options) => new KMSClient(options))(runtime.settings.region, 'there');
+  const lambda = createClientCache(runtime, (options) => new LambdaClient(options))(runtime.settings.region, 'there');
   return {
     subnetGroup: async (name) => {
       const command = new DescribeCacheSubnetGroupsCommand({ CacheSubnetGroupName: name.toLowerCase() });
-      const [group] = (await unless('CacheSubnetGroupNotFoundFault', client.send(command)))?.CacheSubnetGroups ?? [];
+      const [group] =
+        (await ignoreError('CacheSubnetGroupNotFoundFault', client.send(command)))?.CacheSubnetGroups ?? [];
       const zones = new Set(group?.Subnets?.map(({ SubnetAvailabilityZone }) => SubnetAvailabilityZone?.Name));
-      return group && { vpc: given(group.VpcId, 'a VPC'), zones: zones.size };
+      return group && { vpc: requireField(group.VpcId, 'a VPC'), zones: zones.size };
     },
 
     subnet: (id) => readSubnet(client, id),
 
-    isSecurityGroupIn: (id, vpc) => isSecurityGroupIn(client, { id, vpc }),
+    isSecurityGroupIn: (id, vpc) => isSecurityGroupInVpc(client, { id, vpc }),
 
     userGroup: (id) => readUserGroup(client, id),
 
@@ -50,16 +54,16 @@ export const prerequisites: Adapter<Prerequisites> = (runtime) => {
 
     familyOf: async (name) => {
       const command = new DescribeCacheParameterGroupsCommand({ CacheParameterGroupName: name.toLowerCase() });
-      const found = await unless('CacheParameterGroupNotFoundFault', client.send(command));
-      return found && given(found.CacheParameterGroups?.[0]?.CacheParameterGroupFamily, 'a family');
+      const found = await ignoreError('CacheParameterGroupNotFoundFault', client.send(command));
+      return found && requireField(found.CacheParameterGroups?.[0]?.CacheParameterGroupFamily, 'a family');
     },
 
     keyState: async (KeyId) => {
-      const found = await unless('NotFoundException', kms.send(new DescribeKeyCommand({ KeyId })));
-      return found && given(found.KeyMetadata?.KeyState, 'a key state');
+      const found = await ignoreError('NotFoundException', kms.send(new DescribeKeyCommand({ KeyId })));
+      return found && requireField(found.KeyMetadata?.KeyState, 'a key state');
     },
 
-    hasFunction: async (arn) => (await unless('ResourceNotFoundException', lookUp(lambda, arn))) !== undefined,
+    hasFunction: async (arn) => (await ignoreError('ResourceNotFoundException', lookUp(lambda, arn))) !== undefined,
   };
 };
 

@@ -3,17 +3,17 @@ import { variables } from '../contract/settings.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
 import type { Queue } from '../ports.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 
 /** SQS. https://docs.aws.amazon.com/AWSSimpleQueueService/latest/APIReference/API_SendMessageBatch.html */
 export const queue: Adapter<Queue> = (runtime) => {
   const { region, queueUrl } = runtime.settings;
   // Like all other clients, this one calls the regional endpoint, never a host taken from a setting.
-  const client = clientsOf(runtime, (options) => new SQSClient({ ...options, useQueueUrlAsEndpoint: false }));
+  const client = createClientCache(runtime, (options) => new SQSClient({ ...options, useQueueUrlAsEndpoint: false }));
 
   return {
     send: async (messages) => {
-      const { Failed: [refused] = [] } = await client(region).send(
+      const { Failed: [rejected] = [] } = await client(region).send(
         new SendMessageBatchCommand({
           QueueUrl: required(queueUrl, variables.queueUrl),
           Entries: messages.map(({ body, delaySeconds }, index) => ({
@@ -24,7 +24,7 @@ export const queue: Adapter<Queue> = (runtime) => {
         }),
       );
       // SQS returns status 200 even if it rejects a message.
-      if (refused) throw new Error(`SQS rejected a message: ${refused.Message ?? refused.Code}`);
+      if (rejected) throw new Error(`SQS rejected a message: ${rejected.Message ?? rejected.Code}`);
     },
   };
 };

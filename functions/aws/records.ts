@@ -12,12 +12,12 @@ import { RecordBusy, RecordConflict } from '../contract/errors.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { RecordSet, Records } from '../ports.ts';
 import { isThrottled } from '../shared/call-result.ts';
-import { messageOf } from '../shared/errors.ts';
+import { getErrorMessage } from '../shared/errors.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { whileThrottled } from '../shared/while-throttled.ts';
-import { clientsOf } from './clients.ts';
-import { given, isNamed } from './given.ts';
+import { createClientCache } from './clients.ts';
 import { inBatches } from './in-batches.ts';
+import { hasErrorName, requireField } from './responses.ts';
 
 /** The maximum number of names that are looked up in one listing of a zone. */
 const maxNames = 100;
@@ -27,46 +27,46 @@ const maxNames = 100;
  * applying an earlier change. A throttled call is retried after a random delay, within these limits.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DNSLimitations.html
  */
-const pace = { maxRetryMs: 8000, maxPauseMs: 2000 };
+const retryLimits = { maxRetryMs: 8000, maxPauseMs: 2000 };
 
 /**
  * Route 53. The SDK locates the control plane from this Region's partition. Only throttled calls are retried: after a
  * lost response, the DNS record must be read first. https://docs.aws.amazon.com/Route53/latest/APIReference/
  */
 export const records: Adapter<Records> = (runtime) => {
-  const clients = clientsOf(runtime, (options) => new Route53Client(options));
+  const clients = createClientCache(runtime, (options) => new Route53Client(options));
   const client = () => clients(runtime.settings.region, 'route53');
   const withRetries = <T>(call: () => Promise<T>): Promise<T> =>
-    whileThrottled({ clock: runtime.clock, ...pace }, call).catch((error: unknown) => {
-      throw isThrottled(error) ? new RecordBusy(messageOf(error), { cause: error }) : error;
+    whileThrottled({ clock: runtime.clock, ...retryLimits }, call).catch((error: unknown) => {
+      throw isThrottled(error) ? new RecordBusy(getErrorMessage(error), { cause: error }) : error;
     });
-  const readTogether = inBatches(runtime, maxNames, (zone, names) =>
+  const readBatched = inBatches(runtime, maxNames, (zone, names) =>
     readRecordSets((command) => withRetries(() => client().send(command)), { zone, names }),
   );
 
   return {
-    read: async (zone, name) => (await readTogether(zone, normalizeHost(name)))?.map(recordSet) ?? [],
+    read: async (zone, name) => (await readBatched(zone, normalizeHost(name)))?.map(toRecordSet) ?? [],
 
     // The response is sorted and starts at the given name, so the relevant names are on the first page.
     protected: async (HostedZoneId, StartRecordName) => {
       const { ResourceRecordSetProtections } = await withRetries(() =>
         client().send(new ListResourceRecordSetProtectionsCommand({ HostedZoneId, StartRecordName })),
       );
-      return given(ResourceRecordSetProtections, 'protections').map(({ RecordName }) =>
+      return requireField(ResourceRecordSetProtections, 'protections').map(({ RecordName }) =>
         normalizeHost(RecordName ?? ''),
       );
     },
 
     change: async (HostedZoneId, { remove, create }) => {
-      const Changes = [...remove.map(changeOf('DELETE')), ...create.map(changeOf('CREATE'))];
+      const Changes = [...remove.map(toChange('DELETE')), ...create.map(toChange('CREATE'))];
       try {
         const { ChangeInfo } = await withRetries(() =>
           client().send(new ChangeResourceRecordSetsCommand({ HostedZoneId, ChangeBatch: { Changes } })),
         );
-        return given(ChangeInfo?.Id, "the change's id");
+        return requireField(ChangeInfo?.Id, "the change's id");
       } catch (error) {
-        const refusal = refusalOf(error);
-        throw refusal === undefined ? error : new RecordConflict(refusal, { cause: error });
+        const rejection = getRejectionReason(error);
+        throw rejection === undefined ? error : new RecordConflict(rejection, { cause: error });
       }
     },
   };
@@ -84,12 +84,12 @@ const readRecordSets = async (
   send: Send,
   { zone, names }: { readonly zone: string; readonly names: readonly string[] },
 ): Promise<ReadonlyMap<string, readonly ResourceRecordSet[]>> => {
-  const wanted = names.map(normalizeHost).toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  const wanted = names.map(normalizeHost).toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   const found = new Map<string, ResourceRecordSet[]>(wanted.map((name) => [name, []]));
   let start: StartAt | undefined = { StartRecordName: wanted[0] };
   while (start !== undefined) {
     const page = await send(new ListResourceRecordSetsCommand({ HostedZoneId: zone, ...start }));
-    for (const set of given(page.ResourceRecordSets, 'record sets'))
+    for (const set of requireField(page.ResourceRecordSets, 'record sets'))
       found.get(normalizeHost(set.Name ?? ''))?.push(set);
     start = page.IsTruncated === true ? nextStart(page, wanted) : undefined;
   }
@@ -101,42 +101,42 @@ const readRecordSets = async (
  * after this page.
  */
 const nextStart = (page: ListResourceRecordSetsCommandOutput, wanted: readonly string[]): StartAt | undefined => {
-  const next = normalizeHost(given(page.NextRecordName, 'the next name'));
-  const name = wanted.find((each) => orderOf(each) >= orderOf(next));
+  const next = normalizeHost(requireField(page.NextRecordName, 'the next name'));
+  const name = wanted.find((each) => sortKey(each) >= sortKey(next));
   if (name !== next) return name === undefined ? undefined : { StartRecordName: name };
   const { NextRecordType: StartRecordType, NextRecordIdentifier: StartRecordIdentifier } = page;
   return { StartRecordName: name, StartRecordType, StartRecordIdentifier };
 };
 
 /** The sort key of a name. Route 53 lists `www.example.com` as `com.example.www.`. */
-const orderOf = (name: string): string => `${name.split('.').toReversed().join('.')}.`;
+const sortKey = (name: string): string => `${name.split('.').toReversed().join('.')}.`;
 
 /**
  * Returns the reason if Route 53 rejected the batch itself, because the DNS record changed since it was read or is
  * protected. One variant of the response contains only the reasons. The SDK names that error `Unknown` and puts the
  * reasons in `Messages`.
  */
-const refusalOf = (error: unknown): string | undefined => {
-  if (isNamed(error, 'InvalidChangeBatch')) return messageOf(error);
-  if (!isNamed(error, 'Unknown') || Object(error).$metadata?.httpStatusCode !== 400) return undefined;
-  const reasons = [Object(Object(error).Messages).Message ?? messageOf(error)].flat();
+const getRejectionReason = (error: unknown): string | undefined => {
+  if (hasErrorName(error, 'InvalidChangeBatch')) return getErrorMessage(error);
+  if (!hasErrorName(error, 'Unknown') || Object(error).$metadata?.httpStatusCode !== 400) return undefined;
+  const reasons = [Object(Object(error).Messages).Message ?? getErrorMessage(error)].flat();
   return `[${reasons.join(', ')}]`;
 };
 
-const recordSet = (set: ResourceRecordSet): RecordSet => ({
-  name: normalizeHost(given(set.Name, 'a name')),
+const toRecordSet = (set: ResourceRecordSet): RecordSet => ({
+  name: normalizeHost(requireField(set.Name, 'a name')),
   // A record of any other type prevents a CNAME with the same name. It is returned without values and marked as
   // `routed`, so that nothing modifies it.
   type: set.Type === 'TXT' ? 'TXT' : 'CNAME',
   ttl: set.TTL ?? 0,
-  values: isPlain(set) ? (set.ResourceRecords ?? []).map(({ Value }) => given(Value, 'a value')) : [],
+  values: isPlain(set) ? (set.ResourceRecords ?? []).map(({ Value }) => requireField(Value, 'a value')) : [],
   routed: !isPlain(set) || set.SetIdentifier !== undefined || set.HealthCheckId !== undefined,
 });
 
 const isPlain = ({ Type, AliasTarget }: ResourceRecordSet): boolean =>
   AliasTarget === undefined && (Type === 'CNAME' || Type === 'TXT');
 
-const changeOf =
+const toChange =
   (Action: 'DELETE' | 'CREATE') =>
   ({ name, type, ttl, values }: RecordSet): Change => ({
     Action,

@@ -1,21 +1,21 @@
 import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwatch';
 import { DescribeExecutionCommand, SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { partitionOf } from '../contract/aws-regions.ts';
-import { namesIn } from '../contract/deployment.ts';
+import { deploymentNames } from '../contract/deployment.ts';
 import { metrics, names } from '../contract/names.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Rehearsal } from '../ports.ts';
 import { minuteMs } from '../shared/time.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 import { hasEnded } from './executions.ts';
-import { unless } from './given.ts';
 import { readMetricData } from './metric-data.ts';
+import { ignoreError } from './responses.ts';
 
 /** The CloudWatch and Step Functions calls that game days use. */
 export const rehearsal: Adapter<Rehearsal> = (runtime) => {
   const { region, config } = runtime.settings;
-  const cloudWatch = clientsOf(runtime, (options) => new CloudWatchClient(options));
-  const stepFunctions = clientsOf(runtime, (options) => new SFNClient(options));
+  const cloudWatch = createClientCache(runtime, (options) => new CloudWatchClient(options));
+  const stepFunctions = createClientCache(runtime, (options) => new SFNClient(options));
 
   return {
     forceAlarm: async (AlarmName, StateValue, StateReason) => {
@@ -32,18 +32,18 @@ export const rehearsal: Adapter<Rehearsal> = (runtime) => {
       return (points.get('count') ?? []).reduce((sum, { value }) => sum + value, 0);
     },
 
-    start: async (there, name, input) => {
-      const prefix = `arn:${partitionOf(there) ?? 'aws'}:states:${there}:${config.account}`;
-      const machine = namesIn(runtime.settings.config).machine(names.stateMachine);
+    start: async (targetRegion, name, input) => {
+      const prefix = `arn:${partitionOf(targetRegion) ?? 'aws'}:states:${targetRegion}:${config.account}`;
+      const machine = deploymentNames(runtime.settings.config).machine(names.stateMachine);
       const stateMachineArn = `${prefix}:stateMachine:${machine}`;
       const command = new StartExecutionCommand({ stateMachineArn, name, input });
-      await unless('ExecutionAlreadyExists', stepFunctions(there).send(command));
+      await ignoreError('ExecutionAlreadyExists', stepFunctions(targetRegion).send(command));
       return `${prefix}:execution:${machine}:${name}`;
     },
 
     endOf: async (executionArn) => {
-      const there = executionArn.split(':')[3] ?? region;
-      const { status, output } = await stepFunctions(there).send(new DescribeExecutionCommand({ executionArn }));
+      const targetRegion = executionArn.split(':')[3] ?? region;
+      const { status, output } = await stepFunctions(targetRegion).send(new DescribeExecutionCommand({ executionArn }));
       return hasEnded(status) ? { output } : undefined;
     },
   };

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import * as z from 'zod';
-import { RestartNote, restartKey } from '../contract/restarts.ts';
+import { RestartRecord, restartKey } from '../contract/restarts.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { RestartJournal } from '../restart-ports.ts';
 import { journalTable } from './journal-table.ts';
 
-const Item = z.object({ note: RestartNote, revision: z.string() });
+const Item = z.object({ note: RestartRecord, revision: z.string() });
 
 /** The record that `Restart` keeps, stored as one item and replaced by compare-and-set. */
 export const restartJournal: Adapter<RestartJournal> = (runtime) => {

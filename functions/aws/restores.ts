@@ -1,16 +1,16 @@
 import { DescribeExecutionCommand, ListExecutionsCommand, SFNClient } from '@aws-sdk/client-sfn';
 import type { RestoreExecution, Restores } from '../backup-ports.ts';
 import { partitionOf } from '../contract/aws-regions.ts';
-import { namesIn } from '../contract/deployment.ts';
+import { deploymentNames } from '../contract/deployment.ts';
 import { names } from '../contract/names.ts';
 import { parseJson } from '../contract/parse-json.ts';
 import type { Region } from '../contract/region.ts';
-import { Asked, RestoreRequest } from '../contract/restore.ts';
+import { RestoreOptions, RestoreRequest } from '../contract/restore.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { attempt } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
-import { clientsOf } from './clients.ts';
-import { given, unless } from './given.ts';
+import { createClientCache } from './clients.ts';
+import { ignoreError, requireField } from './responses.ts';
 
 const stoppedWithinMs = 10 * minuteMs;
 
@@ -20,26 +20,26 @@ const stoppedWithinMs = 10 * minuteMs;
  * https://docs.aws.amazon.com/step-functions/latest/apireference/API_ListExecutions.html
  */
 export const restores: Adapter<Restores> = (runtime) => {
-  const client = clientsOf(runtime, (options) => new SFNClient(options));
+  const client = createClientCache(runtime, (options) => new SFNClient(options));
 
   const describe = async (region: Region, arn: string, status: string): Promise<RestoreExecution[]> => {
-    const found = await unless(
+    const found = await ignoreError(
       'ExecutionDoesNotExist',
       client(region).send(new DescribeExecutionCommand({ executionArn: arn })),
     );
     // The other Region may run a later release that accepts more members.
     const { data: request } = RestoreRequest.loose().safeParse(parseJson(found?.input));
     if (found?.status !== status || !request || request.dryRun || request.test) return [];
-    const startedAt = given(found.startDate, 'a start date').toISOString();
+    const startedAt = requireField(found.startDate, 'a start date').toISOString();
     const stopped = found.stopDate && { stoppedAt: found.stopDate.toISOString() };
-    return [{ cache: request.cache, region, arn, asked: Asked.parse(request), startedAt, ...stopped }];
+    return [{ cache: request.cache, region, arn, asked: RestoreOptions.parse(request), startedAt, ...stopped }];
   };
 
   return {
     list: (region, status) =>
       attempt(async () => {
         const { account } = runtime.settings.config;
-        const machine = namesIn(runtime.settings.config).machine(names.restore);
+        const machine = deploymentNames(runtime.settings.config).machine(names.restore);
         const stateMachineArn = `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${account}:stateMachine:${machine}`;
         const { executions = [] } = await client(region).send(
           new ListExecutionsCommand({ stateMachineArn, statusFilter: status }),
@@ -47,7 +47,7 @@ export const restores: Adapter<Restores> = (runtime) => {
         const since = runtime.clock.now().getTime() - stoppedWithinMs;
         const recent = executions.filter(({ stopDate }) => !stopDate || stopDate.getTime() > since);
         const runs = await Promise.all(
-          recent.map(({ executionArn }) => describe(region, given(executionArn, 'an ARN'), status)),
+          recent.map(({ executionArn }) => describe(region, requireField(executionArn, 'an ARN'), status)),
         );
         return runs.flat();
       }),

@@ -2,13 +2,13 @@ import { GetSecretValueCommand, SecretsManagerClient } from '@aws-sdk/client-sec
 import * as z from 'zod';
 import type { Config } from '../contract/config.ts';
 import { SettingMissing } from '../contract/errors.ts';
-import { kindAt } from '../contract/kinds.ts';
+import { getClusterKind } from '../contract/kinds.ts';
 import { parseJson } from '../contract/parse-json.ts';
 import type { Credentials } from '../contract/touch.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Secrets } from '../ports.ts';
 import { minuteMs } from '../shared/time.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 import { iamToken } from './iam-token.ts';
 
 const Secret = z.object({ username: z.string().optional(), password: z.string() });
@@ -18,24 +18,24 @@ const Secret = z.object({ username: z.string().optional(), password: z.string() 
  * token contains no spaces or double quotes, so malformed JSON is never sent to a cache as a password.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateReplicationGroup.html
  */
-const loginIn = (text: string): Credentials | undefined => {
+const parseCredentials = (text: string): Credentials | undefined => {
   const isToken = /^[^\s"]+$/.test(text) && !/^\{.*\}$/.test(text);
   if (isToken) return { password: text };
   const json = parseJson(text);
-  return Secret.safeParse(json).data ?? otherwiseSpelled(json);
+  return Secret.safeParse(json).data ?? parseAlternativeKeys(json);
 };
 
 /**
  * Finds credentials under keys such as `auth_token` or `REDIS_PASSWORD`, provided that their values agree. A secret may
  * also contain passwords for other systems, so keys such as `token` or `db_password` are never used.
  */
-const otherwiseSpelled = (json: unknown): Credentials | undefined => {
-  const valuesOf = (spelling: RegExp): readonly unknown[] => {
-    const found = Object.entries(Object(json)).filter(([key]) => spelling.test(key.replace(/[-_]/g, '')));
+const parseAlternativeKeys = (json: unknown): Credentials | undefined => {
+  const valuesMatching = (keyPattern: RegExp): readonly unknown[] => {
+    const found = Object.entries(Object(json)).filter(([key]) => keyPattern.test(key.replace(/[-_]/g, '')));
     return [...new Set(found.map(([, value]) => value))];
   };
-  const passwords = valuesOf(/^(redis|valkey)?(password|authtoken)$/i);
-  const users = valuesOf(/^(redis|valkey)?user(name)?$/i);
+  const passwords = valuesMatching(/^(redis|valkey)?(password|authtoken)$/i);
+  const users = valuesMatching(/^(redis|valkey)?user(name)?$/i);
   if (passwords.length > 1 || users.length > 1) return undefined;
   return Secret.safeParse({ password: passwords[0], ...(users.length > 0 && { username: users[0] }) }).data;
 };
@@ -46,11 +46,11 @@ const otherwiseSpelled = (json: unknown): Credentials | undefined => {
  */
 export const secrets: Adapter<Secrets> = (runtime) => {
   const { region, config } = runtime.settings;
-  const client = clientsOf(runtime, (options) => new SecretsManagerClient(options));
+  const client = createClientCache(runtime, (options) => new SecretsManagerClient(options));
 
   const read = async (SecretId: string): Promise<Credentials> => {
     const { SecretString } = await client(region).send(new GetSecretValueCommand({ SecretId }));
-    const login = loginIn(SecretString?.trim() ?? '');
+    const login = parseCredentials(SecretString?.trim() ?? '');
     if (login) return login;
     throw new SettingMissing(
       `${SecretId}: expected only the AUTH token, or JSON with "password" and, optionally, "username"`,
@@ -59,7 +59,7 @@ export const secrets: Adapter<Secrets> = (runtime) => {
 
   return {
     credentials: async (name, cacheRegion, cluster) => {
-      const datastore = cacheIn(config, name);
+      const datastore = getCacheConfig(config, name);
       const { auth } = datastore.access;
       if (auth === 'none') return undefined;
       if ('secret' in auth) return read(settingFor(auth.secret, { name: `${name}.access.auth.secret`, region }));
@@ -70,7 +70,12 @@ export const secrets: Adapter<Secrets> = (runtime) => {
       const cache = cluster ?? settingFor(datastore.replicationGroups, setting);
       // The token is signed with the same credentials as our calls to AWS.
       const credentials = await client(region).config.credentials();
-      const subject = { user, cache, region: cacheRegion, kind: kindAt(config, { region: cacheRegion, id: cache }) };
+      const subject = {
+        user,
+        cache,
+        region: cacheRegion,
+        kind: getClusterKind(config, { region: cacheRegion, id: cache }),
+      };
       return { username: user, password: await iamToken(subject, { credentials, now: runtime.clock.now() }) };
     },
   };
@@ -80,13 +85,13 @@ export const secrets: Adapter<Secrets> = (runtime) => {
  * Credentials are cached until the next five-minute mark on the clock. The functions in all Regions therefore pick up a
  * changed secret at about the same time, and rarely use different passwords for long.
  */
-const periodOf = (now: Date): number => Math.floor(now.getTime() / (5 * minuteMs));
+const cachePeriod = (now: Date): number => Math.floor(now.getTime() / (5 * minuteMs));
 
 /**
  * A variant of `secrets` for the periodic checks that caches credentials, because AWS charges for every read. A failed
  * read clears the cached entry. IAM tokens are free and are never cached.
  */
-export const keepingSecrets: Adapter<Secrets> = (runtime) => {
+export const cachingSecrets: Adapter<Secrets> = (runtime) => {
   const { clock, settings } = runtime;
   const { credentials } = secrets(runtime);
   const logins = new Map<string, { readonly login: Credentials | undefined; readonly period: number }>();
@@ -95,18 +100,18 @@ export const keepingSecrets: Adapter<Secrets> = (runtime) => {
     credentials: async (name, ...cache) => {
       logins.delete(name);
       const login = await credentials(name, ...cache);
-      const { auth } = cacheIn(settings.config, name).access;
-      if (auth !== 'none' && 'secret' in auth) logins.set(name, { login, period: periodOf(clock.now()) });
+      const { auth } = getCacheConfig(settings.config, name).access;
+      if (auth !== 'none' && 'secret' in auth) logins.set(name, { login, period: cachePeriod(clock.now()) });
       return login;
     },
     kept: (name) => {
-      const known = logins.get(name);
-      return known?.period === periodOf(clock.now()) ? known.login : undefined;
+      const cached = logins.get(name);
+      return cached?.period === cachePeriod(clock.now()) ? cached.login : undefined;
     },
   };
 };
 
-const cacheIn = ({ datastores, backups }: Config, name: string) => {
+const getCacheConfig = ({ datastores, backups }: Config, name: string) => {
   const cache = datastores[name] ?? backups?.[name];
   if (cache === undefined) throw new SettingMissing(`datastores.${name}: not in failover.config.ts`);
   return cache;

@@ -1,14 +1,14 @@
 import { DisassociateGlobalReplicationGroupCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Separation } from '../ports.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 
 /**
  * The only call that cannot be undone. It lives in a separate file so that no other function loads it.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DisassociateGlobalReplicationGroup.html
  */
 export const separation: Adapter<Separation> = (runtime) => {
-  const clients = clientsOf(runtime, (options) => new ElastiCacheClient(options));
+  const clients = createClientCache(runtime, (options) => new ElastiCacheClient(options));
 
   return {
     separate: async ({ globalReplicationGroupId, replicationGroupId }) => {

@@ -1,23 +1,23 @@
 import { ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import type { Snapshots } from '../backup-ports.ts';
-import { kindAt, kindOfBackup } from '../contract/kinds.ts';
+import { getBackupKind, getClusterKind } from '../contract/kinds.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 import { nodeSnapshots } from './kinds/node-snapshots.ts';
 import { serverlessSnapshots } from './kinds/serverless-snapshots.ts';
 
 /** ElastiCache snapshots for every kind of cache. */
 export const snapshots: Adapter<Snapshots> = (runtime) => {
   const { region, config } = runtime.settings;
-  const client = clientsOf(runtime, (options) => new ElastiCacheClient(options))(region);
-  const ofNodes = nodeSnapshots(client, (id) => kindAt(config, { region, id }) === 'node');
-  const of = (name: string): Snapshots =>
-    kindOfBackup(config, name) === 'serverless' ? serverlessSnapshots(client) : ofNodes;
+  const client = createClientCache(runtime, (options) => new ElastiCacheClient(options))(region);
+  const nodeAdapter = nodeSnapshots(client, (id) => getClusterKind(config, { region, id }) === 'node');
+  const adapterFor = (name: string): Snapshots =>
+    getBackupKind(config, name) === 'serverless' ? serverlessSnapshots(client) : nodeAdapter;
   return {
-    read: (name) => of(name).read(name),
-    take: (name, id, role) => of(name).take(name, id, role).catch(ignoreIfUnderWay),
-    export: (name, bucket) => of(name).export(name, bucket).catch(ignoreIfUnderWay),
-    remove: (name) => of(name).remove(name),
+    read: (name) => adapterFor(name).read(name),
+    take: (name, id, role) => adapterFor(name).take(name, id, role).catch(ignoreIfInProgress),
+    export: (name, bucket) => adapterFor(name).export(name, bucket).catch(ignoreIfInProgress),
+    remove: (name) => adapterFor(name).remove(name),
   };
 };
 
@@ -26,10 +26,10 @@ export const snapshots: Adapter<Snapshots> = (runtime) => {
  * such as ElastiCache's daily backup. The caller waits for the result and retries. For a file that already exists, AWS
  * documents the message but not the error name.
  */
-const underWay =
+const inProgressError =
   /^(\w*SnapshotAlreadyExists|Invalid\w*(Snapshot|Group|Cluster|Cache)State)|already contains an object with key/;
 
-const ignoreIfUnderWay = (error: unknown): void => {
+const ignoreIfInProgress = (error: unknown): void => {
   const { name, message } = Object(error);
-  if (!underWay.test(name) && !underWay.test(message)) throw error;
+  if (!inProgressError.test(name) && !inProgressError.test(message)) throw error;
 };

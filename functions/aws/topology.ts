@@ -4,36 +4,37 @@ import {
   FailoverGlobalReplicationGroupCommand,
   type GlobalReplicationGroup,
 } from '@aws-sdk/client-elasticache';
-import { kindAt } from '../contract/kinds.ts';
+import { getClusterKind } from '../contract/kinds.ts';
 import type { Region } from '../contract/region.ts';
 import type { Adapter, Runtime } from '../middleware/runtime.ts';
 import type { GroupView, Topology } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
 import { whileThrottled } from '../shared/while-throttled.ts';
-import { clientsOf } from './clients.ts';
+import { createClientCache } from './clients.ts';
 import type { CallProfile } from './deadlines.ts';
 import { profileFor } from './deadlines.ts';
-import { given } from './given.ts';
 import { readGroupMember } from './kinds/group.ts';
 import { readNodeMember } from './kinds/node.ts';
 import { readServerlessMember } from './kinds/serverless.ts';
 import { allItems } from './paginate.ts';
+import { requireField } from './responses.ts';
 
 /** The ElastiCache API. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/ */
-export const topology: Adapter<Topology> = (runtime) => topologyWith(runtime, (region) => profileFor(runtime, region));
+export const topology: Adapter<Topology> = (runtime) =>
+  createTopology(runtime, (region) => profileFor(runtime, region));
 
 /** A variant for the witness, which gives its own Region the same single short attempt as any other Region. */
-export const topologyAskedOnce: Adapter<Topology> = (runtime) => topologyWith(runtime, () => 'there');
+export const singleAttemptTopology: Adapter<Topology> = (runtime) => createTopology(runtime, () => 'there');
 
-const members = { group: readGroupMember, node: readNodeMember, serverless: readServerlessMember };
+const memberReaders = { group: readGroupMember, node: readNodeMember, serverless: readServerlessMember };
 
-const topologyWith = (runtime: Runtime, profileOf: (region: Region) => CallProfile): Topology => {
-  const clients = clientsOf(runtime, (options) => new ElastiCacheClient(options));
-  const client = (region: Region) => clients(region, profileOf(region));
+const createTopology = (runtime: Runtime, chooseProfile: (region: Region) => CallProfile): Topology => {
+  const clients = createClientCache(runtime, (options) => new ElastiCacheClient(options));
+  const client = (region: Region) => clients(region, chooseProfile(region));
   // A run that cannot read its own Region is held. Throttling caused by other datastores' runs must not have that
   // effect.
   const read = <T>(region: Region, call: () => Promise<T>) =>
-    attempt(() => (profileOf(region) === 'here' ? whileThrottled(runtime, call) : call()));
+    attempt(() => (chooseProfile(region) === 'here' ? whileThrottled(runtime, call) : call()));
 
   return {
     readGroup: (region, GlobalReplicationGroupId) =>
@@ -45,11 +46,13 @@ const topologyWith = (runtime: Runtime, profileOf: (region: Region) => CallProfi
           ),
         );
         const found = groups.find((group) => group.GlobalReplicationGroupId === GlobalReplicationGroupId);
-        return groupView(given(found, 'the group'));
+        return groupView(requireField(found, 'the group'));
       }),
 
     readMember: (region, id) =>
-      read(region, () => members[kindAt(runtime.settings.config, { region, id }) ?? 'group'](client(region), id)),
+      read(region, () =>
+        memberReaders[getClusterKind(runtime.settings.config, { region, id }) ?? 'group'](client(region), id),
+      ),
 
     promote: async ({ globalReplicationGroupId, replicationGroupId }) => {
       const here = runtime.settings.region;
@@ -66,11 +69,11 @@ const topologyWith = (runtime: Runtime, profileOf: (region: Region) => CallProfi
 };
 
 const groupView = ({ Status, Members }: GlobalReplicationGroup): GroupView => ({
-  status: given(Status, 'a status'),
-  members: given(Members, 'members').map((member) => ({
-    region: given(member.ReplicationGroupRegion, "a member's Region"),
-    replicationGroupId: given(member.ReplicationGroupId, "a member's id"),
-    role: given(member.Role, "a member's role"),
-    status: given(member.Status, "a member's status"),
+  status: requireField(Status, 'a status'),
+  members: requireField(Members, 'members').map((member) => ({
+    region: requireField(member.ReplicationGroupRegion, "a member's Region"),
+    replicationGroupId: requireField(member.ReplicationGroupId, "a member's id"),
+    role: requireField(member.Role, "a member's role"),
+    status: requireField(member.Status, "a member's status"),
   })),
 });

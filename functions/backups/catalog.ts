@@ -1,9 +1,14 @@
-import { clustersOf, idsIn, testClusterOf, type WithClusters } from '../contract/backup-clusters.ts';
+import {
+  clusterIdsInRegion,
+  getTestClusterId,
+  listCacheClusters,
+  type WithClusters,
+} from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import type { Config } from '../contract/config.ts';
 import { UnknownDatastore } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
-import type { Restoration } from '../contract/restore.ts';
+import type { OpenedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { isEndpointOf } from '../shared/host.ts';
 
@@ -23,35 +28,38 @@ export const manifestKey = (backup: string): string => `${backup}.json`;
  * cache put the files in a folder, and AWS does not document the layout for serverless caches.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
-const ofFile = /^((-[\w-]+)?\.rdb|\.json|\/.*)$/;
+const fileSuffix = /^((-[\w-]+)?\.rdb|\.json|\/.*)$/;
 
 /** Selects a backup's data files from all the files in its bucket, in shard order. */
-export const filesOf = <File extends { readonly key: string }>(backup: string, files: readonly File[]): File[] =>
+export const listBackupFiles = <File extends { readonly key: string }>(
+  backup: string,
+  files: readonly File[],
+): File[] =>
   files
-    .filter(({ key }) => key.startsWith(backup) && ofFile.test(key.slice(backup.length)) && key.endsWith('.rdb'))
+    .filter(({ key }) => key.startsWith(backup) && fileSuffix.test(key.slice(backup.length)) && key.endsWith('.rdb'))
     .sort((a, b) => a.key.localeCompare(b.key));
 
 /**
  * Returns the backup that a file belongs to. Undefined if the file belongs to another cache or is not a backup file.
  */
-export const backupOf = (cache: string, key: string): string | undefined => {
+export const parseBackupName = (cache: string, key: string): string | undefined => {
   const [, time, rest = ''] = (key.startsWith(cache) && /^(-\d{12})(.*)$/.exec(key.slice(cache.length))) || [];
-  return ofFile.test(rest) ? `${cache}${time}` : undefined;
+  return fileSuffix.test(rest) ? `${cache}${time}` : undefined;
 };
 
 /**
  * Returns the configured cache with the given name. The name is external input, so inherited members such as
  * `constructor` must not match.
  */
-export const cacheOf = ({ backups = {} }: Config, name: string): BackedUpCache => {
+export const getBackedUpCache = ({ backups = {} }: Config, name: string): BackedUpCache => {
   const cache = Object.hasOwn(backups, name) ? backups[name] : undefined;
   if (cache) return cache;
-  const known = Object.keys(backups).join(', ') || 'none';
-  throw new UnknownDatastore(`no cache under backups is named ${JSON.stringify(name)}; configured: ${known}`);
+  const configured = Object.keys(backups).join(', ') || 'none';
+  throw new UnknownDatastore(`no cache under backups is named ${JSON.stringify(name)}; configured: ${configured}`);
 };
 
 /** Returns a Region's cluster ID from `replicationGroups`. */
-export const clusterIn = ({ replicationGroups }: BackedUpCache, region: string): string => {
+export const getConfiguredClusterId = ({ replicationGroups }: BackedUpCache, region: string): string => {
   const id = replicationGroups[region];
   if (id !== undefined) return id;
   throw new UnknownDatastore(
@@ -64,21 +72,23 @@ export const clusterIn = ({ replicationGroups }: BackedUpCache, region: string):
  * follows `master` or `clustercfg`, so this works without calling a lost Region.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
  */
-export const isHostOf = (cache: WithClusters, host: string): boolean =>
-  clustersOf(cache).some(({ id }) => isEndpointOf(id, host));
+export const isCacheHost = (cache: WithClusters, host: string): boolean =>
+  listCacheClusters(cache).some(({ id }) => isEndpointOf(id, host));
 
 /** Lists the backed-up caches that run or can be restored in a Region, with their names. */
-export const cachesIn = ({ backups = {} }: Config, region: string): [string, BackedUpCache][] =>
+export const listRegionCaches = ({ backups = {} }: Config, region: string): [string, BackedUpCache][] =>
   Object.entries(backups).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));
 
 /** Returns the cluster that a run works on. A payload can only choose one of the configured IDs. */
-export const clusterOfRun = (
+export const getRunClusterId = (
   { config, region }: Pick<Settings, 'config' | 'region'>,
-  { cache: name, test, replicationGroupId }: Pick<Restoration, 'cache' | 'test' | 'replicationGroupId'>,
+  { cache: name, test, replicationGroupId }: Pick<OpenedRestore, 'cache' | 'test' | 'replicationGroupId'>,
 ): string => {
-  if (test) return testClusterOf(config, name);
-  const cache = cacheOf(config, name);
-  return idsIn(cache, region).includes(replicationGroupId) ? replicationGroupId : clusterIn(cache, region);
+  if (test) return getTestClusterId(config, name);
+  const cache = getBackedUpCache(config, name);
+  return clusterIdsInRegion(cache, region).includes(replicationGroupId)
+    ? replicationGroupId
+    : getConfiguredClusterId(cache, region);
 };
 
 /**
@@ -89,7 +99,7 @@ export const clusterOfRun = (
 export const isUsable = (status: string | undefined): boolean => status === 'available' || status === 'snapshotting';
 
 /** A cache under `backups`, together with the local Region. */
-export interface CacheHere {
+export interface LocalCache {
   readonly here: Region;
   readonly name: string;
   readonly cache: BackedUpCache;

@@ -3,7 +3,7 @@ import { intervalMs } from '../contract/backups.ts';
 import { emptyOrigin, type UsedRestore } from '../contract/lineage.ts';
 import type { Manifest } from '../contract/manifest.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { dateOf, dayMs } from '../shared/time.ts';
+import { dayMs, formatDateTime } from '../shared/time.ts';
 
 /** A backup found in one of this Region's buckets. */
 export interface FoundBackup {
@@ -49,7 +49,7 @@ const newestFirst = (a: FoundBackup, b: FoundBackup): number => b.at - a.at;
  * Marks backups as suspect if a cluster created them after its clients had left. A partitioned Region does not learn of
  * the cutover, so its stale data would otherwise become the latest backup. `inUse` is the published parameter.
  */
-export const doubtingLeftClusters = (
+export const markAbandonedClusterBackups = (
   found: readonly FoundBackup[],
   inUse: Pick<PublishedEndpoint, 'primaryRegion' | 'promotedAt'> | undefined,
 ): readonly FoundBackup[] =>
@@ -59,7 +59,7 @@ export const doubtingLeftClusters = (
     const { primaryRegion, promotedAt } = inUse;
     if (!manifest || manifest.region === primaryRegion || promotedAt === undefined || at <= Date.parse(promotedAt))
       return backup;
-    const doubt = `it comes from the cluster in ${manifest.region}, but clients have used ${primaryRegion} since ${dateOf(promotedAt)}`;
+    const doubt = `it comes from the cluster in ${manifest.region}, but clients have used ${primaryRegion} since ${formatDateTime(promotedAt)}`;
     return { ...backup, manifest: { ...manifest, doubt } };
   });
 
@@ -67,7 +67,7 @@ export const doubtingLeftClusters = (
  * Marks backups as suspect if an operator skipped them in favour of an older backup or an empty cache. The backup that
  * the operator chose is never suspect. For each backup, the most recent decision applies.
  */
-export const doubtingPassedOver = (
+export const markSkippedBackups = (
   found: readonly FoundBackup[],
   restores: readonly UsedRestore[],
 ): readonly FoundBackup[] =>
@@ -80,13 +80,13 @@ export const doubtingPassedOver = (
       .sort((a, b) => b.usedAt.localeCompare(a.usedAt))[0];
     if (!last) return backup;
     if (last.dataFrom === manifest.dataFrom) return { ...backup, manifest, ...(last.isRollback && { rollback: last }) };
-    const got = last.backup === emptyOrigin ? 'an empty cache' : `the older backup ${last.backup}`;
-    const doubt = own ?? `clients were moved to ${got} on ${dateOf(last.usedAt)}`;
+    const replacement = last.backup === emptyOrigin ? 'an empty cache' : `the older backup ${last.backup}`;
+    const doubt = own ?? `clients were moved to ${replacement} on ${formatDateTime(last.usedAt)}`;
     return { ...backup, manifest: { ...manifest, doubt }, rollback: last };
   });
 
 /** Returns the backup that is restored by default: the latest complete backup that is not suspect. */
-export const newestBackup = (found: readonly FoundBackup[]): CompleteBackup | undefined =>
+export const findLatestGoodBackup = (found: readonly FoundBackup[]): CompleteBackup | undefined =>
   found
     .filter(isComplete)
     .filter(({ manifest }) => manifest.doubt === undefined)
@@ -95,34 +95,34 @@ export const newestBackup = (found: readonly FoundBackup[]): CompleteBackup | un
 /** Returns the backup to restore, or the reason that there is none. */
 export const chooseBackup = (
   found: readonly FoundBackup[],
-  asked: string | undefined,
+  requested: string | undefined,
 ): CompleteBackup | { readonly none: string } => {
-  if (asked === undefined)
+  if (requested === undefined)
     return (
-      newestBackup(found) ?? {
-        none: `there is no complete backup in this Region${found.length > 0 ? `: ${whyNot(found)}` : ''}`,
+      findLatestGoodBackup(found) ?? {
+        none: `there is no complete backup in this Region${found.length > 0 ? `: ${describeUnusable(found)}` : ''}`,
       }
     );
   // During the minute of a cutover, both Regions may create a backup with the same name.
-  const named = found.filter(({ name }) => name === asked).sort(newestFirst);
+  const named = found.filter(({ name }) => name === requested).sort(newestFirst);
   const names = found.map(({ name }) => name).sort();
   return (
     named.find(isComplete) ?? {
       none:
         named.length > 0
-          ? whyNot(named)
-          : `there is no backup ${asked} in this Region; available backups: ${names.join(', ') || 'none'}`,
+          ? describeUnusable(named)
+          : `there is no backup ${requested} in this Region; available backups: ${names.join(', ') || 'none'}`,
     }
   );
 };
 
 /** Explains why backups newer than the chosen one were skipped. Undefined if there are none. */
-export const whyNoNewer = (found: readonly FoundBackup[], chosen: FoundBackup): string | undefined => {
+export const explainSkippedBackups = (found: readonly FoundBackup[], chosen: FoundBackup): string | undefined => {
   const newer = found.filter(({ at }) => at > chosen.at);
-  return newer.length > 0 ? whyNot(newer) : undefined;
+  return newer.length > 0 ? describeUnusable(newer) : undefined;
 };
 
-const whyNot = (found: readonly FoundBackup[]): string =>
+const describeUnusable = (found: readonly FoundBackup[]): string =>
   found
     .toSorted(newestFirst)
     .slice(0, 3)
@@ -130,7 +130,7 @@ const whyNot = (found: readonly FoundBackup[]): string =>
       if (!manifest) return `${name} has ${missing.length > 0 ? 'a manifest that cannot be read' : 'no manifest yet'}`;
       return missing.length > 0
         ? `${name} is missing ${missing.join(', ')}`
-        : `${name} is suspect: ${manifest.doubt} (its data is from ${dateOf(manifest.dataFrom)})`;
+        : `${name} is suspect: ${manifest.doubt} (its data is from ${formatDateTime(manifest.dataFrom)})`;
     })
     .join('; ');
 
@@ -138,7 +138,7 @@ const whyNot = (found: readonly FoundBackup[]): string =>
  * If all nodes fail, they come back empty, and the empty cache is backed up like any other. A backup with fewer than
  * half the keys of its predecessor is therefore suspect: it is kept, but restored only if requested by name.
  */
-export const doubtAbout = (keys: number | undefined, before: Manifest | undefined): string | undefined =>
+export const checkKeyCountDrop = (keys: number | undefined, before: Manifest | undefined): string | undefined =>
   keys === undefined || before?.keys === undefined || keys * 2 >= before.keys
     ? undefined
     : `it has ${keys} keys, but ${before.backup} had ${before.keys}`;
@@ -147,15 +147,15 @@ export const doubtAbout = (keys: number | undefined, before: Manifest | undefine
  * Like `checkKeyCountDrop`, but based on file size. Keys cannot be counted on nodes that have just failed, and a cache
  * may lose its data after the count.
  */
-export const whyTooSmall = (
+export const checkSizeDrop = (
   backup: Pick<Manifest, 'shards'>,
   before: Pick<Manifest, 'backup' | 'shards'> | undefined,
 ): string | undefined =>
-  before === undefined || bytesOf(backup) * 10 >= bytesOf(before)
+  before === undefined || getBackupBytes(backup) * 10 >= getBackupBytes(before)
     ? undefined
-    : `it has ${bytesOf(backup)} bytes, but ${before.backup} had ${bytesOf(before)}`;
+    : `it has ${getBackupBytes(backup)} bytes, but ${before.backup} had ${getBackupBytes(before)}`;
 
-export const bytesOf = ({ shards }: Pick<Manifest, 'shards'>): number =>
+export const getBackupBytes = ({ shards }: Pick<Manifest, 'shards'>): number =>
   shards.reduce((sum, { bytes }) => sum + bytes, 0);
 
 /**
@@ -163,15 +163,15 @@ export const bytesOf = ({ shards }: Pick<Manifest, 'shards'>): number =>
  * separately, and an unfinished backup never replaces an older one. Backups younger than `keep` × `every` are never
  * deleted, because a few manual backups of already corrupted data would otherwise push out all the good ones.
  */
-export const needlessBackups = (
+export const listExpiredBackups = (
   found: readonly FoundBackup[],
   { keep, every, now }: Pick<BackedUpCache, 'keep' | 'every'> & { readonly now: Date },
 ): readonly FoundBackup[] => {
-  const newest = newestBackup(found);
+  const newest = findLatestGoodBackup(found);
   const replaced = [
     found.filter((each) => isComplete(each) && each.manifest.doubt === undefined),
     found.filter((each) => isComplete(each) && each.manifest.doubt !== undefined),
-  ].flatMap((those) => those.toSorted(newestFirst).slice(keep));
+  ].flatMap((group) => group.toSorted(newestFirst).slice(keep));
   // A slow export may still add files. No run lasts longer than a day.
   const isAbandoned = ({ at }: FoundBackup) => newest !== undefined && at < newest.at && now.getTime() - at >= dayMs;
   const unfinished = found.filter((each) => !isComplete(each) && isAbandoned(each));

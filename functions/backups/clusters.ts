@@ -1,15 +1,15 @@
-import { type Cluster, idsIn, spareIn, type WithClusters } from '../contract/backup-clusters.ts';
+import { type Cluster, clusterIdsInRegion, getSpareId, type WithClusters } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
-import type { InUse } from '../contract/restore.ts';
-import { firstIn } from '../state/named-cluster.ts';
+import type { ClusterInUse } from '../contract/restore.ts';
+import { getFirstCluster } from '../state/named-cluster.ts';
 
 /** Identifies and compares the clusters of a cache. */
 
-export const isSame = (a: Cluster | undefined, b: Cluster): boolean => a?.region === b.region && a.id === b.id;
+export const isSameCluster = (a: Cluster | undefined, b: Cluster): boolean => a?.region === b.region && a.id === b.id;
 
 /** Returns the other cluster in the same Region, or undefined if that Region has no spare. */
-export const besideOf = (cache: WithClusters, { region, id }: Cluster): Cluster | undefined =>
-  idsIn(cache, region)
+export const getSiblingCluster = (cache: WithClusters, { region, id }: Cluster): Cluster | undefined =>
+  clusterIdsInRegion(cache, region)
     .map((each) => ({ region, id: each }))
     .find((each) => each.id !== id);
 
@@ -17,26 +17,26 @@ export const besideOf = (cache: WithClusters, { region, id }: Cluster): Cluster 
  * Returns the ID if the cluster is a spare. The first cluster keeps the journal records that it had before its Region
  * got a spare.
  */
-export const idOfSpare = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
-  spareIn(cache, region) === id ? id : undefined;
+export const getIdIfSpare = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
+  getSpareId(cache, region) === id ? id : undefined;
 
 /**
  * Returns the ID only if the Region alone does not identify the cluster. Earlier releases reject a request that
  * contains an ID.
  */
 export const idIfNeeded = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
-  spareIn(cache, region) === undefined ? undefined : id;
+  getSpareId(cache, region) === undefined ? undefined : id;
 
 /** Returns the cluster that a verdict refers to. */
-export const clusterOf = (cache: WithClusters, { region, id }: Pick<InUse, 'region' | 'id'>): Cluster =>
-  id === undefined ? firstIn(cache, region) : { region, id };
+export const toCluster = (cache: WithClusters, { region, id }: Pick<ClusterInUse, 'region' | 'id'>): Cluster =>
+  id === undefined ? getFirstCluster(cache, region) : { region, id };
 
 /** Whether clients use the other cluster in the run's Region. */
-export const isBeside = (run: Cluster, inUse: Pick<InUse, 'region' | 'id'> | undefined): boolean =>
+export const isSiblingInUse = (run: Cluster, inUse: Pick<ClusterInUse, 'region' | 'id'> | undefined): boolean =>
   inUse?.region === run.region && inUse.id !== undefined && inUse.id !== run.id;
 
 /** Formats a cluster for messages: its Region, plus its ID where needed. */
-export const placeOf = ({ region, id }: Pick<InUse, 'region' | 'id'>): string =>
+export const formatClusterLocation = ({ region, id }: Pick<ClusterInUse, 'region' | 'id'>): string =>
   id === undefined ? region : `${id} in ${region}`;
 
 /**
@@ -49,7 +49,7 @@ export const withKnownSpares = (
   { reported, inUse }: { readonly reported: readonly Cluster[]; readonly inUse: Cluster | undefined },
 ): BackedUpCache => {
   const known = Object.entries(cache.restore).map(([region, { spare: id, ...settings }]) => {
-    const isKnown = id !== undefined && [...reported, inUse].some((each) => isSame(each, { region, id }));
+    const isKnown = id !== undefined && [...reported, inUse].some((each) => isSameCluster(each, { region, id }));
     return [region, { ...settings, ...(isKnown && { spare: id }) }] as const;
   });
   return { ...cache, restore: Object.fromEntries(known) };

@@ -8,7 +8,7 @@ export const ownKeysPerShard = 2;
  * Sums the contents of all shards. Returns an empty object if any shard could not be counted, and only `keys` if any
  * shard does not report expiring keys.
  */
-export const contentsOf = (shards: readonly Contents[]): Contents => {
+export const sumShardContents = (shards: readonly Contents[]): Contents => {
   if (shards.length === 0 || shards.some(({ keys }) => keys === undefined)) return {};
   const sum = (of: (shard: Contents) => number | undefined) =>
     shards.reduce((total, shard) => total + Number(of(shard)), 0);
@@ -36,11 +36,11 @@ export interface Bound {
  * Measure a backup's age from `dataFrom`, not from the earlier key count, because clients kept refreshing the keys
  * until then.
  */
-export const boundAt = (contents: Contents, ageMs: number): Bound | undefined => {
+export const getRemainingKeysBound = (contents: Contents, ageMs: number): Bound | undefined => {
   const { keys, expiring, averageTtlMs = 0, withUnknownTtl = 0 } = contents;
   if (keys === undefined || expiring === undefined || (expiring > 0 && averageTtlMs === 0)) return undefined;
-  const mayLast = Math.ceil((expiring * averageTtlMs) / Math.max(1, ageMs));
-  const expired = Math.max(0, expiring - withUnknownTtl - mayLast);
+  const maxSurviving = Math.ceil((expiring * averageTtlMs) / Math.max(1, ageMs));
+  const expired = Math.max(0, expiring - withUnknownTtl - maxSurviving);
   // `keys` and `expiring` come from separate commands, so `expiring` may be the larger.
   return { keys, atMost: Math.max(0, keys - expired) };
 };

@@ -7,13 +7,13 @@ import { backupName } from './catalog.ts';
  * The commands that an operator runs to delete a cluster. ElastiCache has different commands for each kind of cluster.
  */
 
-export type OfKind = Cluster & { readonly kind: Kind | undefined };
+export type TypedCluster = Cluster & { readonly kind: Kind | undefined };
 
 /**
  * The AWS CLI terms for each kind. The CLI has no waiter for serverless caches, so the operator polls until the cache
  * is not found.
  */
-const words = {
+const cliTerms = {
   group: {
     noun: 'replication-group',
     id: '--replication-group-id',
@@ -34,31 +34,31 @@ const words = {
   },
 };
 
-const wordsOf = ({ kind }: OfKind) => words[kind ?? 'group'];
+const getCliTerms = ({ kind }: TypedCluster) => cliTerms[kind ?? 'group'];
 
-const commandOn = (cluster: OfKind, verb: string): string =>
-  `elasticache ${verb} --region ${cluster.region} ${wordsOf(cluster).id} ${cluster.id}`;
+const buildCommand = (cluster: TypedCluster, verb: string): string =>
+  `elasticache ${verb} --region ${cluster.region} ${getCliTerms(cluster).id} ${cluster.id}`;
 
-const deletion = (cluster: OfKind): string => commandOn(cluster, `delete-${wordsOf(cluster).noun}`);
+const deletion = (cluster: TypedCluster): string => buildCommand(cluster, `delete-${getCliTerms(cluster).noun}`);
 
-export const deletionOf = (cluster: OfKind): AwsCommand => aws(deletion(cluster));
+export const buildDeleteCommand = (cluster: TypedCluster): AwsCommand => aws(deletion(cluster));
 
 /**
  * The delete command with a final snapshot, for a cluster that contains client data. A snapshot name has at most 40
  * characters and no consecutive hyphens.
  */
-export const deletionWithSnapshot = (cluster: OfKind, now: Date): AwsCommand => {
+export const buildDeleteWithSnapshot = (cluster: TypedCluster, now: Date): AwsCommand => {
   const snapshot = backupName(`final-${cluster.id}`.slice(0, 27).replace(/-$/, ''), now);
-  return aws(`${deletion(cluster)} ${wordsOf(cluster).snapshot} ${snapshot}`);
+  return aws(`${deletion(cluster)} ${getCliTerms(cluster).snapshot} ${snapshot}`);
 };
 
 /** Tells the operator how to wait for a deletion to finish. `how` is a sentence without its full stop. */
-export const awaitDeletion = (cluster: OfKind): { readonly how: string; readonly command: AwsCommand } => {
-  const { wait } = wordsOf(cluster);
+export const awaitDeletion = (cluster: TypedCluster): { readonly how: string; readonly command: AwsCommand } => {
+  const { wait } = getCliTerms(cluster);
   return {
     how: wait.startsWith('wait')
       ? 'If this command times out, run it again'
       : 'Repeat this command until the cache is not found',
-    command: aws(commandOn(cluster, wait)),
+    command: aws(buildCommand(cluster, wait)),
   };
 };

@@ -1,32 +1,35 @@
-import { datastoreBehind } from '../contract/backup-clusters.ts';
+import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
 import type { Config } from '../contract/config.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
-import type { CacheHere } from './catalog.ts';
-import { cacheOf } from './catalog.ts';
+import type { LocalCache } from './catalog.ts';
+import { getBackedUpCache } from './catalog.ts';
 
 /** An entry under `backups`, from one Region's point of view. */
-export type Subject = (CacheHere & { readonly kind: 'cache' }) | Copy;
+export type BackedUpEntry = (LocalCache & { readonly kind: 'cache' }) | DatastoreCopy;
 
 /**
  * The backups of a Global Datastore. Clients follow the datastore, so a copy has no clients and no outages. Releases up
  * to 0.3.0 may have published a parameter for it, which is ignored.
  */
-interface Copy extends CacheHere {
+interface DatastoreCopy extends LocalCache {
   readonly kind: 'copy';
   readonly datastore: string;
 }
 
-export const subjectOf = ({ config, region: here }: Pick<Settings, 'config' | 'region'>, name: string): Subject => {
-  const cache = cacheOf(config, name);
-  const datastore = datastoreBehind(config, cache);
+export const getBackedUpEntry = (
+  { config, region: here }: Pick<Settings, 'config' | 'region'>,
+  name: string,
+): BackedUpEntry => {
+  const cache = getBackedUpCache(config, name);
+  const datastore = findBackedUpDatastore(config, cache);
   return datastore === undefined
     ? { kind: 'cache', here, name, cache }
     : { kind: 'copy', here, name, cache, datastore };
 };
 
 /** Finds the configured datastore that a cluster belongs to. After a separation, ElastiCache no longer reports that. */
-export const datastoreWith = (
+export const findDatastoreByCluster = (
   { datastores }: Config,
   { region, id }: { readonly region: Region; readonly id: string },
 ): string | undefined =>

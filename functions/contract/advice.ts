@@ -1,4 +1,4 @@
-import { type Deployment, namesIn } from './deployment.ts';
+import { type Deployment, deploymentNames } from './deployment.ts';
 import { runbookPath } from './names.ts';
 import type { Statement } from './statement.ts';
 
@@ -43,22 +43,23 @@ const printers = {
     return name === undefined ? `gdf ${line}` : `gdf --deployment ${name} ${line}`;
   },
   aws: (line: string, { awsFlags = '' }: Pick<Audience, 'awsFlags'>): string => `aws${awsFlags} ${line}`,
-  machine: (workflow: string, audience: Audience): string => namesIn(audience).machine(workflow),
-  stack: (ending: string, audience: Audience): string => `${namesIn(audience).stem}-${ending}`,
-  switch: (datastore: string, audience: Audience): string => namesIn(audience).switchParameter(datastore),
-  acknowledged: (datastore: string, audience: Audience): string => namesIn(audience).acknowledgedParameter(datastore),
-  runbook: (heading: string, { runbook = runbookPath }: Audience): string => `${runbook}#${anchorOf(heading)}`,
+  machine: (workflow: string, audience: Audience): string => deploymentNames(audience).machine(workflow),
+  stack: (suffix: string, audience: Audience): string => `${deploymentNames(audience).stem}-${suffix}`,
+  switch: (datastore: string, audience: Audience): string => deploymentNames(audience).switchParameter(datastore),
+  acknowledged: (datastore: string, audience: Audience): string =>
+    deploymentNames(audience).acknowledgedParameter(datastore),
+  runbook: (heading: string, { runbook = runbookPath }: Audience): string => `${runbook}#${toAnchor(heading)}`,
   quoted: (text: string): string => text,
 };
 
 /** Renders advice as text. Pure. */
 export const print = (audience: Audience, text: Advice): string =>
-  partsOf(text)
+  adviceParts(text)
     .map((part) => (typeof part === 'string' ? part : printers[part.kind](part.value, audience)))
     .join('');
 
 /** Returns the plain strings and references in a piece of advice, in order. */
-export const partsOf = (text: Advice): readonly (string | Reference)[] => {
+export const adviceParts = (text: Advice): readonly (string | Reference)[] => {
   if (typeof text === 'symbol') return [];
   return typeof text === 'object' && 'parts' in text ? text.parts : [text];
 };
@@ -75,22 +76,22 @@ export const advice = (strings: TemplateStringsArray, ...values: readonly (Advic
 /** Joins several pieces of advice. The result is a plain string unless it contains a reference or a statement. */
 export const joined = (pieces: readonly Advice[], separator = ''): Advice => {
   const parts: (string | Reference)[] = [];
-  for (const part of pieces.flatMap((piece, index) => [index === 0 ? '' : separator, ...partsOf(piece)])) {
+  for (const part of pieces.flatMap((piece, index) => [index === 0 ? '' : separator, ...adviceParts(piece)])) {
     const last = parts.at(-1);
     if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part;
     else if (part !== '') parts.push(part);
   }
-  const statements = pieces.flatMap(statementsIn);
+  const statements = pieces.flatMap(getStatements);
   return parts.length > 1 || statements.length > 0 ? { parts, statements } : (parts[0] ?? '');
 };
 
 /** Attaches a code that identifies what the text says. Programs read the code, so the wording is free to change. */
-export const stating = (code: Statement['code'], words: Advice, value?: Statement['value']): Advice => ({
-  parts: partsOf(words),
-  statements: [{ code, value }, ...statementsIn(words)],
+export const withStatement = (code: Statement['code'], words: Advice, value?: Statement['value']): Advice => ({
+  parts: adviceParts(words),
+  statements: [{ code, value }, ...getStatements(words)],
 });
 
-export const statementsIn = (text: Advice): readonly Statement[] =>
+export const getStatements = (text: Advice): readonly Statement[] =>
   typeof text === 'object' && 'statements' in text ? text.statements : [];
 
 const referenceTo =
@@ -130,7 +131,7 @@ export const runbookSection = referenceTo('runbook');
 export const quoted = referenceTo('quoted');
 
 /** Converts a heading to an anchor, following GitHub's rules. */
-export const anchorOf = (heading: string): string =>
+export const toAnchor = (heading: string): string =>
   heading
     .toLowerCase()
     .replace(/[^a-z0-9 _-]/g, '')

@@ -8,7 +8,7 @@ import { parseRequest } from './problems.ts';
  * Returns an id that distinguishes an approval request from all others, including earlier requests from the same run.
  * The id is not a secret.
  */
-export const requestIdOf = ({ owner, askedAt }: ApprovalRequest): string =>
+export const getApprovalRequestId = ({ owner, askedAt }: ApprovalRequest): string =>
   createHash('sha256').update(`${owner} ${askedAt}`).digest('hex').slice(0, 8);
 
 const text = (what: string): z.ZodString => z.string({ error: `expected ${what}, in quotes` }).trim();
@@ -34,24 +34,24 @@ export type ConsoleAnswer = z.infer<typeof ConsoleAnswer>;
 
 /** Parses an answer, tolerating the stray capitals and spaces that phone keyboards add. Throws `InvalidRequest`. */
 export const parseAnswer = (input: unknown): ConsoleAnswer => {
-  const members = Object.entries(Object(input)).map(([key, value]) => [fieldOf(key) ?? key, value] as const);
-  const given = members.map(([key]) => key).filter((key) => fields.includes(key));
-  if (given.length === 0)
+  const members = Object.entries(Object(input)).map(([key, value]) => [matchField(key) ?? key, value] as const);
+  const providedFields = members.map(([key]) => key).filter((key) => fields.includes(key));
+  if (providedFields.length === 0)
     throw new InvalidRequest('Paste the line from the APPROVE? page as the input, and fill in your name.');
-  const twice = fields.find((field) => given.indexOf(field) !== given.lastIndexOf(field));
-  if (twice) throw new InvalidRequest(`${twice}: specified more than once`);
+  const duplicate = fields.find((field) => providedFields.indexOf(field) !== providedFields.lastIndexOf(field));
+  if (duplicate) throw new InvalidRequest(`${duplicate}: specified more than once`);
   return parseRequest(ConsoleAnswer, Object.fromEntries(members));
 };
 
 const fields = Object.keys(ConsoleAnswer.shape);
 
-const fieldOf = (typed: string): string | undefined => {
+const matchField = (typed: string): string | undefined => {
   const word = typed.trim().toLowerCase();
   return fields.find((field) => field.toLowerCase() === word);
 };
 
 /** The output of the `failover-approval` workflow. */
-export interface Answered {
+export interface ApprovalWorkflowOutput {
   readonly summary: string;
   readonly outcome: 'approved' | 'declined' | 'planned';
   /** The ARN of the run that requested approval, and its console link. */

@@ -7,7 +7,7 @@ export const ApprovedAction = z.enum(['promote', 'separate']);
 export type ApprovedAction = z.infer<typeof ApprovedAction>;
 
 /** The terms of an approval request. The approval must repeat them exactly, and allows only this action, once. */
-export const Asked = z.strictObject({
+export const ApprovalTerms = z.strictObject({
   action: ApprovedAction,
   datastore: DatastoreName,
   /** The Region that would accept writes. */
@@ -25,10 +25,10 @@ export const Asked = z.strictObject({
    */
   lossBoundMs: z.union([z.number().nonnegative(), z.literal('unknown')]),
 });
-export type Asked = z.infer<typeof Asked>;
+export type ApprovalTerms = z.infer<typeof ApprovalTerms>;
 
 /** An operator's approval, sent with SendTaskSuccess. The page contains the complete command. */
-export const Approval = Asked.extend({
+export const Approval = ApprovalTerms.extend({
   approvedBy: z.string().min(1).max(200),
   reason: z.string().max(500).optional(),
 });
@@ -41,7 +41,7 @@ export type Approval = z.infer<typeof Approval>;
 export const ApprovalRequest = z.strictObject({
   /** The execution that requested approval. No other execution may use the approval. */
   owner: z.string().min(1),
-  asked: Asked,
+  asked: ApprovalTerms,
   askedAt: Instant,
   expiresAt: Instant,
   /** The time at which an epoch was accepted under this approval. An approval is never used twice. */

@@ -32,7 +32,7 @@ export interface Availability {
 }
 
 /** A group of clients that discover the cache in the same way. */
-export interface Group {
+export interface ClientGroup {
   /**
    * `parameter` and `region` groups are named after their Region, and `dns` groups after the name that clients resolve.
    */
@@ -47,7 +47,7 @@ export interface Group {
 }
 
 /** The state of a listed ECS service, according to its Region's restart record. */
-export interface SeenService {
+export interface ServiceObservation {
   readonly region: Region;
   /**
    * `unchanged`: no host has changed since the service was listed. `follows`: the service has picked up the new
@@ -61,20 +61,20 @@ export interface SeenService {
 }
 
 /** The currently observed availability. `isLikelyDown`: there is unconfirmed evidence of an outage. */
-export type Observed = Availability & { readonly isLikelyDown?: true };
+export type ObservedAvailability = Availability & { readonly isLikelyDown?: true };
 
 /**
  * Everything that a page or gdf knows about write availability, for the cache itself and for the client groups that
  * were checked.
  */
-export type Verdict = (
-  | Observed
+export type AvailabilityVerdict = (
+  | ObservedAvailability
   /** The cache in `writer` accepted writes at an earlier time. `when` is phrased as the start of a sentence. */
   | { readonly state: 'earlier'; readonly when: string; readonly writer: Region; readonly dns?: DnsClients | undefined }
   | { readonly state: 'unchecked'; readonly detail?: string }
   /** The page concerns something that clients do not use, such as a backup. */
   | { readonly state: 'unaffected' }
-) & { readonly groups?: readonly Group[]; readonly services?: readonly SeenService[] | undefined };
+) & { readonly groups?: readonly ClientGroup[]; readonly services?: readonly ServiceObservation[] | undefined };
 
-export const isObserved = (verdict: Verdict): verdict is Verdict & Observed =>
+export const isObserved = (verdict: AvailabilityVerdict): verdict is AvailabilityVerdict & ObservedAvailability =>
   verdict.state === 'served' || verdict.state === 'unserved' || verdict.state === 'unknown';

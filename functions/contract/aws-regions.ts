@@ -58,5 +58,5 @@ export const partitionOf = (region: string): string | undefined =>
  * Returns the partition whose Regions are all in this list, if any. GovCloud and China, for example, have only two
  * Regions each.
  */
-export const partitionFilledBy = (regions: readonly string[]): string | undefined =>
+export const findExhaustedPartition = (regions: readonly string[]): string | undefined =>
   Object.keys(awsRegions).find((partition) => awsRegions[partition]?.every((region) => regions.includes(region)));

@@ -1,8 +1,8 @@
-import { areMistakable, idsIn, isTestedIn, type WithClusters } from './backup-clusters.ts';
+import { areIdsAmbiguous, clusterIdsInRegion, isTestedInRegion, type WithClusters } from './backup-clusters.ts';
 import { type BackedUpCache, intervalMs } from './backups.ts';
 import type { Datastore } from './config.ts';
-import { checkAccess, checkNetwork, type Surroundings, unlistedRegions } from './config-checks.ts';
-import { below, listed, type Problem, shown } from './config-problem.ts';
+import { type ConfigScope, checkAccess, checkNetwork, checkUnlistedRegions } from './config-checks.ts';
+import { type ConfigProblem, formatConfigValue, listOrNone, withPathPrefix } from './config-problem.ts';
 import { checkServices, hasServices } from './ecs-services.ts';
 import { checkKind } from './kind-checks.ts';
 import { checkGroupId, checkSchedule, checkValues } from './unusable-values.ts';
@@ -12,8 +12,8 @@ type Named<T> = readonly [string, T];
 /** Finds all inconsistencies within each backed-up cache, between the caches, and with the datastores. */
 export const checkBackups = (
   backups: readonly Named<BackedUpCache>[],
-  { surroundings, datastores }: { surroundings: Surroundings; datastores: readonly Named<Datastore>[] },
-): readonly Problem[] => [
+  { surroundings, datastores }: { surroundings: ConfigScope; datastores: readonly Named<Datastore>[] },
+): readonly ConfigProblem[] => [
   ...backups.flatMap(([name, cache]) =>
     [
       ...checkRegions(cache, surroundings),
@@ -26,7 +26,7 @@ export const checkBackups = (
       ...checkServices(cache),
       ...checkCopy(cache, datastores),
       ...checkSpares([name, cache], { backups, datastores }),
-    ].map(below('backups', name)),
+    ].map(withPathPrefix('backups', name)),
   ),
   ...checkNames(backups, datastores),
 ];
@@ -35,17 +35,17 @@ export const checkBackups = (
  * A cron expression restarts every day and every month, so it can only express an interval that divides evenly into a
  * day.
  */
-const checkTimes = ({ every, at }: BackedUpCache): readonly Problem[] => {
+const checkTimes = ({ every, at }: BackedUpCache): readonly ConfigProblem[] => {
   if (at === undefined || intervalMs('1d') % intervalMs(every) === 0) return [];
   const expected =
     "'2h', '3h', '4h', '6h', '8h', '12h', '24h' or '1d' together with at, which repeats daily (or remove at)";
-  return [{ path: ['every'], expected, got: shown(every) }];
+  return [{ path: ['every'], expected, got: formatConfigValue(every) }];
 };
 
-const checkTests = (cache: BackedUpCache): readonly Problem[] =>
+const checkTests = (cache: BackedUpCache): readonly ConfigProblem[] =>
   Object.entries(cache.restore).flatMap(([region, { testSchedule }]) => {
     const path = ['restore', region, 'testSchedule'];
-    return testSchedule === undefined || isTestedIn(cache, region)
+    return testSchedule === undefined || isTestedInRegion(cache, region)
       ? checkSchedule(path, testSchedule)
       : [
           {
@@ -60,11 +60,11 @@ const checkTests = (cache: BackedUpCache): readonly Problem[] =>
  * Without a user group, the restored cluster is protected by the password in `auth`, but IAM authentication has no
  * password. A home Region without a spare is exempt, because such configurations are already deployed.
  */
-const checkUserGroups = (cache: BackedUpCache): readonly Problem[] => {
+const checkUserGroups = (cache: BackedUpCache): readonly ConfigProblem[] => {
   const { auth } = cache.access;
   if (auth === 'none' || 'secret' in auth) return [];
   return Object.entries(cache.restore)
-    .filter(([region, { userGroups }]) => !userGroups && isTestedIn(cache, region))
+    .filter(([region, { userGroups }]) => !userGroups && isTestedInRegion(cache, region))
     .map(([region]) => ({
       path: ['restore', region, 'userGroups'],
       expected: 'the user group that contains the IAM user',
@@ -73,14 +73,17 @@ const checkUserGroups = (cache: BackedUpCache): readonly Problem[] => {
 };
 
 /** Finds the datastore whose cluster this cache backs up. */
-const originalOf = ({ home, replicationGroups }: BackedUpCache, datastores: Caches['datastores']): string | undefined =>
+const findSourceDatastore = (
+  { home, replicationGroups }: BackedUpCache,
+  datastores: Caches['datastores'],
+): string | undefined =>
   datastores.find(
     ([, each]) => home in replicationGroups && each.replicationGroups[home] === replicationGroups[home],
   )?.[0];
 
 /** A copy of a datastore does not publish a host. */
-const checkCopy = (cache: BackedUpCache, datastores: Caches['datastores']): readonly Problem[] => {
-  const original = originalOf(cache, datastores);
+const checkCopy = (cache: BackedUpCache, datastores: Caches['datastores']): readonly ConfigProblem[] => {
+  const original = findSourceDatastore(cache, datastores);
   if (original === undefined || !hasServices(cache)) return [];
   const expected = `the services under datastores.${original}, because this is a copy of that datastore and has no clients`;
   return [{ path: ['ecsServices'], expected, got: 'services on the copy' }];
@@ -94,46 +97,51 @@ interface Caches {
 /**
  * A restore creates a cluster with the spare id and points the cache's clients to it, so nothing else may use that id.
  */
-const checkSpares = ([name, cache]: Named<BackedUpCache>, { backups, datastores }: Caches): readonly Problem[] => {
+const checkSpares = (
+  [name, cache]: Named<BackedUpCache>,
+  { backups, datastores }: Caches,
+): readonly ConfigProblem[] => {
   const { replicationGroups, restore } = cache;
-  const original = originalOf(cache, datastores);
+  const original = findSourceDatastore(cache, datastores);
   const others: readonly Named<WithClusters>[] = [...datastores, ...backups.filter(([other]) => other !== name)];
   return Object.entries(restore).flatMap(([region, { spare }]) => {
     if (spare === undefined) return [];
     const path = ['restore', region, 'spare'];
-    const refused = (expected: string) => [{ path, expected, got: shown(spare) }];
+    const reject = (expected: string) => [{ path, expected, got: formatConfigValue(spare) }];
     const first = replicationGroups[region];
-    const [owner] = others.find(([, other]) => idsIn(other, region).includes(spare)) ?? [];
+    const [owner] = others.find(([, other]) => clusterIdsInRegion(other, region).includes(spare)) ?? [];
     if (original !== undefined)
-      return refused(
+      return reject(
         `none, because this is a copy of the datastore ${original}, and restoring it does not move clients`,
       );
-    if (spare === first) return refused(`a different id from the one in replicationGroups, such as ${first}-b`);
-    if (owner !== undefined) return refused(`an id that ${owner} does not use in ${region}`);
-    if (first !== undefined && areMistakable(first, spare))
-      return refused(`an id that differs from ${first} by more than -ro, which identifies the reader endpoint`);
+    if (spare === first) return reject(`a different id from the one in replicationGroups, such as ${first}-b`);
+    if (owner !== undefined) return reject(`an id that ${owner} does not use in ${region}`);
+    if (first !== undefined && areIdsAmbiguous(first, spare))
+      return reject(`an id that differs from ${first} by more than -ro, which identifies the reader endpoint`);
     return checkGroupId(path, spare);
   });
 };
 
-const checkRegions = (cache: BackedUpCache, surroundings: Surroundings): readonly Problem[] => {
+const checkRegions = (cache: BackedUpCache, surroundings: ConfigScope): readonly ConfigProblem[] => {
   const { home, replicationGroups, restore } = cache;
   const found = Object.keys(replicationGroups);
   const others = found.filter((region) => region !== home);
-  const isPair = found.length === 2 && others.length === 1;
+  const hasTwoRegions = found.length === 2 && others.length === 1;
   // Without exactly two Regions, it is unclear which one is the recovery Region.
-  const missing = isPair ? others.filter((region) => restore[region] === undefined) : [];
+  const missing = hasTwoRegions ? others.filter((region) => restore[region] === undefined) : [];
   const extra = Object.keys(restore).filter((region) => !found.includes(region));
-  const abroad = Object.entries(restore).flatMap(([region, { warmUp, kmsKey }]) =>
+  const wrongRegionArns = Object.entries(restore).flatMap(([region, { warmUp, kmsKey }]) =>
     Object.entries({ warmUp, kmsKey }).flatMap(([key, arn]) =>
       arn === undefined || arn.split(':')[3] === region
         ? []
-        : [{ path: ['restore', region, key], expected: `an ARN in ${region}`, got: shown(arn) }],
+        : [{ path: ['restore', region, key], expected: `an ARN in ${region}`, got: formatConfigValue(arn) }],
     ),
   );
   return [
-    ...(isPair ? [] : [{ path: ['replicationGroups'], expected: `${home} and one other Region`, got: listed(found) }]),
-    ...unlistedRegions(found, surroundings),
+    ...(hasTwoRegions
+      ? []
+      : [{ path: ['replicationGroups'], expected: `${home} and one other Region`, got: listOrNone(found) }]),
+    ...checkUnlistedRegions(found, surroundings),
     ...missing.map((region) => ({
       path: ['restore', region],
       expected: `the ${cache.kind === 'serverless' ? 'subnets' : 'subnet group'} and security groups of the restored cluster`,
@@ -141,10 +149,10 @@ const checkRegions = (cache: BackedUpCache, surroundings: Surroundings): readonl
     })),
     ...extra.map((region) => ({
       path: ['restore', region],
-      expected: `a Region listed in replicationGroups (${listed(found)})`,
-      got: shown(region),
+      expected: `a Region listed in replicationGroups (${listOrNone(found)})`,
+      got: formatConfigValue(region),
     })),
-    ...abroad,
+    ...wrongRegionArns,
     ...checkNetwork(cache),
   ];
 };
@@ -156,7 +164,7 @@ const checkRegions = (cache: BackedUpCache, surroundings: Surroundings): readonl
 const checkNames = (
   backups: readonly Named<BackedUpCache>[],
   datastores: readonly Named<Datastore>[],
-): readonly Problem[] => {
+): readonly ConfigProblem[] => {
   const taken = new Set(datastores.map(([name]) => name));
   const records = new Map(
     datastores.flatMap(([name, { dns }]) => (dns === 'none' ? [] : [[dns.record, name] as const])),
@@ -167,13 +175,15 @@ const checkNames = (
     const owner = record === undefined ? undefined : records.get(record);
     if (record !== undefined) records.set(record, name);
     return [
-      ...(taken.has(name) ? [{ path: [], expected: 'a name that no datastore uses', got: shown(name) }] : []),
+      ...(taken.has(name)
+        ? [{ path: [], expected: 'a name that no datastore uses', got: formatConfigValue(name) }]
+        : []),
       ...(shorter
         ? [
             {
               path: [],
               expected: `a name that does not begin with ${shorter[0]}-, which is the prefix of that cache's backups`,
-              got: shown(name),
+              got: formatConfigValue(name),
             },
           ]
         : []),
@@ -186,6 +196,6 @@ const checkNames = (
               got: `${record}, which ${owner} also uses`,
             },
           ]),
-    ].map(below('backups', name));
+    ].map(withPathPrefix('backups', name));
   });
 };

@@ -12,27 +12,29 @@ export type Cluster = Readonly<z.infer<typeof Cluster>>;
 export type WithClusters = Pick<BackedUpCache, 'replicationGroups'> & Partial<Pick<BackedUpCache, 'restore'>>;
 
 /** Lists the ids that a cache's clusters may have in a Region: first the id in `replicationGroups`, then the spare. */
-export const idsIn = ({ replicationGroups, restore }: WithClusters, region: Region): readonly string[] =>
+export const clusterIdsInRegion = ({ replicationGroups, restore }: WithClusters, region: Region): readonly string[] =>
   [replicationGroups[region], restore?.[region]?.spare].filter((id) => id !== undefined);
 
-export const clustersOf = (cache: WithClusters): readonly Cluster[] =>
-  Object.keys(cache.replicationGroups).flatMap((region) => idsIn(cache, region).map((id) => ({ region, id })));
+export const listCacheClusters = (cache: WithClusters): readonly Cluster[] =>
+  Object.keys(cache.replicationGroups).flatMap((region) =>
+    clusterIdsInRegion(cache, region).map((id) => ({ region, id })),
+  );
 
-export const spareIn = ({ restore }: WithClusters, region: Region): string | undefined => restore?.[region]?.spare;
+export const getSpareId = ({ restore }: WithClusters, region: Region): string | undefined => restore?.[region]?.spare;
 
 /**
  * Two clusters in a Region are distinguished by their hosts, and the reader host of `catalog` begins with `catalog-ro`.
  */
-export const areMistakable = (one: string, other: string): boolean => one === `${other}-ro` || other === `${one}-ro`;
+export const areIdsAmbiguous = (one: string, other: string): boolean => one === `${other}-ro` || other === `${one}-ro`;
 
-export const sparesOf = (cache: WithClusters): readonly Cluster[] =>
-  clustersOf(cache).filter(({ region, id }) => id === spareIn(cache, region));
+export const listSpareClusters = (cache: WithClusters): readonly Cluster[] =>
+  listCacheClusters(cache).filter(({ region, id }) => id === getSpareId(cache, region));
 
 /**
  * Finds the datastore whose cluster this cache backs up, if any. Clients follow that datastore, so the cache's
  * parameter does not show which cluster they use.
  */
-export const datastoreBehind = (
+export const findBackedUpDatastore = (
   { datastores }: Config,
   { home, replicationGroups }: Pick<BackedUpCache, 'home' | 'replicationGroups'>,
 ): string | undefined =>
@@ -42,16 +44,16 @@ export const datastoreBehind = (
  * Lists the clusters that a Region may back up. For a datastore, this is its member in that Region, not the restored
  * copy. Empty if the Region has no such cluster.
  */
-export const sourcesIn = (config: Config, cache: BackedUpCache, region: string): readonly string[] =>
-  idsIn(config.datastores[datastoreBehind(config, cache) ?? ''] ?? cache, region);
+export const listBackupSources = (config: Config, cache: BackedUpCache, region: string): readonly string[] =>
+  clusterIdsInRegion(config.datastores[findBackedUpDatastore(config, cache) ?? ''] ?? cache, region);
 
 /**
  * Returns the id of the cluster that a restore test creates. It never equals a configured id, because the test cluster
  * may be deleted. A cache name has at most 24 characters and an id at most 40, which leaves room for a numeric suffix.
  */
-export const testClusterOf = ({ datastores, backups = {} }: Config, name: string): string => {
+export const getTestClusterId = ({ datastores, backups = {} }: Config, name: string): string => {
   const configured = [...Object.values(datastores), ...Object.values(backups)];
-  const taken = new Set(configured.flatMap(clustersOf).map(({ id }) => id));
+  const taken = new Set(configured.flatMap(listCacheClusters).map(({ id }) => id));
   let id = `${testPrefix}${name}`;
   for (let number = 2; taken.has(id); number++) id = `${testPrefix}${name}-${number}`;
   return id;
@@ -63,5 +65,5 @@ export const testPrefix = 'restore-test-';
  * Whether a cache's restores are tested in a Region. The home Region only counts if it has a spare, which makes it the
  * default.
  */
-export const isTestedIn = ({ home, restore }: BackedUpCache, region: string): boolean =>
+export const isTestedInRegion = ({ home, restore }: BackedUpCache, region: string): boolean =>
   restore[region] !== undefined && (region !== home || restore[region].spare !== undefined);

@@ -74,18 +74,18 @@ export type Progress = z.infer<typeof Progress>;
  * Output of `WriteManifest`. `isQuiet`: the page about a suspect backup does not open an incident, because operators
  * already know the cause.
  */
-export const Written = Manifest.extend({ isQuiet: z.boolean().optional() });
-export type Written = z.infer<typeof Written>;
+export const WrittenManifest = Manifest.extend({ isQuiet: z.boolean().optional() });
+export type WrittenManifest = z.infer<typeof WrittenManifest>;
 
 /** Output of `PruneBackups`. */
-export const Pruned = z.strictObject({ removed: z.array(z.string()) });
-export type Pruned = z.infer<typeof Pruned>;
+export const PruneResult = z.strictObject({ removed: z.array(z.string()) });
+export type PruneResult = z.infer<typeof PruneResult>;
 
 export const BackupState = z.object({
   backup: Backup,
   snapshot: Progress.optional(),
-  manifest: Written.optional(),
-  pruned: Pruned.optional(),
+  manifest: WrittenManifest.optional(),
+  pruned: PruneResult.optional(),
   error: CaughtError.optional(),
 });
 export type BackupState = z.infer<typeof BackupState>;

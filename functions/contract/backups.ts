@@ -11,7 +11,7 @@ import {
   Subnets,
 } from './cache-access.ts';
 import { EcsServices } from './ecs-services.ts';
-import { toFillIn } from './placeholders.ts';
+import { initPlaceholder } from './placeholders.ts';
 import { Region } from './region.ts';
 
 /** The name of a backed-up cache. Snapshot names append a timestamp to it and are limited to 40 characters. */
@@ -35,8 +35,8 @@ const Interval = z
 export const intervalMs = (every: string): number =>
   Number.parseInt(every, 10) * (every.endsWith('d') ? 24 : 1) * hourMs;
 
-const aTime = "expected a time of day in UTC, written as '03:00'";
-const TimeOfDay = z.string(aTime).regex(/^([01]?\d|2[0-3]):[0-5]\d$/, aTime);
+const timeOfDayMessage = "expected a time of day in UTC, written as '03:00'";
+const TimeOfDay = z.string(timeOfDayMessage).regex(/^([01]?\d|2[0-3]):[0-5]\d$/, timeOfDayMessage);
 
 export const NodeType = z
   .string()
@@ -50,7 +50,7 @@ const Arn = (service: string, resource: string, expected: string) =>
  * check rejects it.
  */
 const groupName = (name: z.ZodString, expected: string) =>
-  name.refine((text) => !text.startsWith(toFillIn), `expected ${expected} in this Region`);
+  name.refine((text) => !text.startsWith(initPlaceholder), `expected ${expected} in this Region`);
 
 /** The resources that a restored cluster needs in its Region. They are Regional, so a backup cannot contain them. */
 const Restore = z.strictObject({

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { GameDayPause, Obstacle } from './journal.ts';
+import { FailoverBlocker, GameDayPause } from './journal.ts';
 import { DatastoreName } from './region.ts';
 
 /*
@@ -29,7 +29,7 @@ export const ReconcileRequest = Nudge.extend({
 export type ReconcileRequest = z.infer<typeof ReconcileRequest>;
 
 /** The information that a Region reports about itself. */
-export const About = z.object({
+export const RegionInfo = z.object({
   /** Identifies what is deployed in the Region, as `<configuration>/<code>`. */
   deployment: z.string().optional(),
   /** The datastores with `announcePrimary`. Absent before 0.3.0. */
@@ -37,10 +37,10 @@ export const About = z.object({
   /** The Region derives the epoch of a cutover from the clock. Absent up to 0.3.0. */
   datesMoves: z.boolean().optional(),
   /** The failover blockers that the Region's `Reconcile` last found for the requested datastore. */
-  obstacles: z.array(Obstacle).optional(),
+  obstacles: z.array(FailoverBlocker).optional(),
   /** The reason why the Region cannot take over the requested datastore. */
   inability: z.string().optional(),
   /** The latest game day pause that this Region has recorded for the requested datastore. Absent up to 0.4.0. */
   gameDayPause: GameDayPause.optional(),
 });
-export type About = z.infer<typeof About>;
+export type RegionInfo = z.infer<typeof RegionInfo>;

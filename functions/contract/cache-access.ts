@@ -119,7 +119,7 @@ export const ClusterId = z
  * The memory, in MB, at which a function gets one full vCPU. More memory does not speed up reads, because Node.js uses
  * a single thread. https://docs.aws.amazon.com/lambda/latest/dg/configuration-memory.html
  */
-export const wholeCore = 1769;
+export const fullCoreMemoryMb = 1769;
 
 /**
  * The default for `functionMemory`, in MB. TLS requires a handshake per shard, and Lambda allocates CPU in proportion

@@ -1,6 +1,6 @@
-import { partitionFilledBy } from './aws-regions.ts';
+import { findExhaustedPartition } from './aws-regions.ts';
 import type { Datastore } from './config.ts';
-import { listed, type Problem, shown } from './config-problem.ts';
+import { type ConfigProblem, formatConfigValue, listOrNone } from './config-problem.ts';
 import { canConfirm, waysToConfirm } from './confirmations.ts';
 import { checkServices } from './ecs-services.ts';
 import { names } from './names.ts';
@@ -12,33 +12,32 @@ import { checkSchedule, checkValues } from './unusable-values.ts';
  * The top-level settings that a datastore is checked against. An invalid setting is absent here, because the schema
  * already reports it.
  */
-export interface Surroundings {
+export interface ConfigScope {
   readonly regions?: readonly Region[] | undefined;
   readonly witness?: Region | undefined;
 }
 
-type DatastoreCheck = (datastore: Datastore, surroundings: Surroundings) => readonly Problem[];
+type DatastoreCheck = (datastore: Datastore, scope: ConfigScope) => readonly ConfigProblem[];
 
 /** Finds all inconsistencies within one datastore. Paths are relative to the datastore. */
-export const checkDatastore: DatastoreCheck = (datastore, surroundings) =>
-  checks.flatMap((check) => check(datastore, surroundings));
+export const checkDatastore: DatastoreCheck = (datastore, scope) => checks.flatMap((check) => check(datastore, scope));
 
-const membersOf = (datastore: Datastore): readonly Region[] => Object.keys(datastore.replicationGroups);
+const memberRegions = (datastore: Datastore): readonly Region[] => Object.keys(datastore.replicationGroups);
 
 /** A Global Datastore has one primary and at most two secondaries. */
-const members: DatastoreCheck = (datastore, surroundings) => {
-  const found = membersOf(datastore);
+const members: DatastoreCheck = (datastore, scope) => {
+  const found = memberRegions(datastore);
   const path = ['replicationGroups'];
   return [
     ...(found.length < 2 || found.length > 3
-      ? [{ path, expected: 'a replication group in 2 or 3 Regions', got: `${found.length}: ${listed(found)}` }]
+      ? [{ path, expected: 'a replication group in 2 or 3 Regions', got: `${found.length}: ${listOrNone(found)}` }]
       : []),
-    ...unlistedRegions(found, surroundings),
+    ...checkUnlistedRegions(found, scope),
   ];
 };
 
-export const checkNetwork = (cache: Pick<Datastore, 'network' | 'replicationGroups'>): readonly Problem[] =>
-  sameRegions(['network'], Object.keys(cache.network), {
+export const checkNetwork = (cache: Pick<Datastore, 'network' | 'replicationGroups'>): readonly ConfigProblem[] =>
+  checkSameRegions(['network'], Object.keys(cache.network), {
     members: Object.keys(cache.replicationGroups),
     what: 'a network in each Region of replicationGroups and no other',
   });
@@ -50,23 +49,23 @@ const preference: DatastoreCheck = ({ preference, replicationGroups }) => {
   return [
     {
       path: ['preference'],
-      expected: `each of ${listed(members)} once, in failover order`,
-      got: shown(preference),
+      expected: `each of ${listOrNone(members)} once, in failover order`,
+      got: formatConfigValue(preference),
     },
   ];
 };
 
-type Accessed = Pick<Datastore, 'access' | 'replicationGroups' | 'dns'>;
+type CacheAccessSettings = Pick<Datastore, 'access' | 'replicationGroups' | 'dns'>;
 
 /** The checks that apply to every cache, whether it has a standby or backups. */
-export const checkAccess = (cache: Accessed): readonly Problem[] =>
-  [secrets, encryption, record].flatMap((check) => check(cache));
+export const checkAccess = (cache: CacheAccessSettings): readonly ConfigProblem[] =>
+  [checkSecrets, checkEncryption, checkRecordLength].flatMap((check) => check(cache));
 
-const secrets = ({ access: { auth }, replicationGroups }: Accessed): readonly Problem[] => {
+const checkSecrets = ({ access: { auth }, replicationGroups }: CacheAccessSettings): readonly ConfigProblem[] => {
   if (auth === 'none' || !('secret' in auth)) return [];
   const path = ['access', 'auth', 'secret'];
   return [
-    ...sameRegions(path, Object.keys(auth.secret), {
+    ...checkSameRegions(path, Object.keys(auth.secret), {
       members: Object.keys(replicationGroups),
       what: 'one secret ARN for each Region of replicationGroups',
     }),
@@ -75,7 +74,7 @@ const secrets = ({ access: { auth }, replicationGroups }: Accessed): readonly Pr
       .map(([region, arn]) => ({
         path: [...path, region],
         expected: `a secret stored in ${region}, because other Regions may be down`,
-        got: shown(arn),
+        got: formatConfigValue(arn),
       })),
   ];
 };
@@ -84,7 +83,7 @@ const secrets = ({ access: { auth }, replicationGroups }: Accessed): readonly Pr
  * IAM authentication requires encryption in transit.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
  */
-const encryption = ({ access: { auth, tls } }: Accessed): readonly Problem[] =>
+const checkEncryption = ({ access: { auth, tls } }: CacheAccessSettings): readonly ConfigProblem[] =>
   auth !== 'none' && 'iam' in auth && !tls
     ? [
         {
@@ -96,20 +95,20 @@ const encryption = ({ access: { auth, tls } }: Accessed): readonly Problem[] =>
     : [];
 
 /** Below `minLossLimitSeconds`, a single missed check would be enough to require approval. */
-const lossLimit: DatastoreCheck = ({ policy, profile }) => {
+const checkLossLimit: DatastoreCheck = ({ policy, profile }) => {
   const min = minLossLimitSeconds[profile];
   if (policy.lossLimit >= min) return [];
   return [
     {
       path: ['policy', 'lossLimit'],
       expected: `at least ${min} s, three times the check interval of profile '${profile}'`,
-      got: shown(policy.lossLimit),
+      got: formatConfigValue(policy.lossLimit),
     },
   ];
 };
 
 /** A DNS name has at most 253 characters (RFC 1035 §2.3.4), and the epoch record's name is longer than `dns.record`. */
-const record = ({ dns }: Accessed): readonly Problem[] => {
+const checkRecordLength = ({ dns }: CacheAccessSettings): readonly ConfigProblem[] => {
   if (dns === 'none' || names.epochRecord(dns.record).length <= 253) return [];
   const max = 253 - names.epochRecord('').length;
   return [
@@ -125,9 +124,9 @@ const record = ({ dns }: Accessed): readonly Problem[] => {
  * `auto` requires two confirmations, one of them from outside the Region that takes over. Every possible pair of
  * primary and successor is checked.
  */
-const confirmations: DatastoreCheck = (datastore, { witness }) => {
+const checkConfirmations: DatastoreCheck = (datastore, { witness }) => {
   if (datastore.policy.automation !== 'auto') return [];
-  const regions = membersOf(datastore);
+  const regions = memberRegions(datastore);
   const pairs = regions.flatMap((target) =>
     regions
       .filter((primary) => primary !== target)
@@ -139,16 +138,18 @@ const confirmations: DatastoreCheck = (datastore, { witness }) => {
     ways.length > 0
       ? `one more way to confirm an outage: ${ways.join(', or ')}`
       : 'two ways to confirm an outage: add a witness, and a client alarm in a Region without members';
-  const filled = partitionFilledBy(regions);
-  const need = filled ? `a third Region to confirm an outage, and the partition ${filled} has none` : addition;
+  const exhaustedPartition = findExhaustedPartition(regions);
+  const need = exhaustedPartition
+    ? `a third Region to confirm an outage, and the partition ${exhaustedPartition} has none`
+    : addition;
   return [{ path: ['policy', 'automation'], expected: "'approve'", got: `'auto', which needs ${need}` }];
 };
 
 /** A game day moves the primary back to `home`, so `home` must be a member. */
 const gameDays: DatastoreCheck = ({ gameDays, replicationGroups }) => {
   if (!gameDays || replicationGroups[gameDays.home] !== undefined) return [];
-  const expected = `one of the Regions in replicationGroups (${listed(Object.keys(replicationGroups))})`;
-  return [{ path: ['gameDays', 'home'], expected, got: shown(gameDays.home) }];
+  const expected = `one of the Regions in replicationGroups (${listOrNone(Object.keys(replicationGroups))})`;
+  return [{ path: ['gameDays', 'home'], expected, got: formatConfigValue(gameDays.home) }];
 };
 
 /**
@@ -157,43 +158,44 @@ const gameDays: DatastoreCheck = ({ gameDays, replicationGroups }) => {
 const outageMarginSeconds = 180;
 
 /** A third member would keep replicating from the primary, and could also be promoted. */
-const outageLimit: DatastoreCheck = ({ gameDays, policy, replicationGroups }) => {
+const checkOutageLimit: DatastoreCheck = ({ gameDays, policy, replicationGroups }) => {
   if (gameDays?.outageLimit === undefined) return [];
-  const problem = { path: ['gameDays', 'outageLimit'], got: shown(gameDays.outageLimit) };
+  const problem = { path: ['gameDays', 'outageLimit'], got: formatConfigValue(gameDays.outageLimit) };
   if (Object.keys(replicationGroups).length > 2)
     return [{ ...problem, expected: 'nothing, because a game day with an outage needs a datastore with two members' }];
-  const least = policy.persistence + outageMarginSeconds;
-  const expected = `at least ${least}, which is policy.persistence plus ${outageMarginSeconds} s`;
-  return gameDays.outageLimit < least ? [{ ...problem, expected }] : [];
+  const minimum = policy.persistence + outageMarginSeconds;
+  const expected = `at least ${minimum}, which is policy.persistence plus ${outageMarginSeconds} s`;
+  return gameDays.outageLimit < minimum ? [{ ...problem, expected }] : [];
 };
 
-const schedule: DatastoreCheck = ({ gameDays }) => checkSchedule(['gameDays', 'schedule'], gameDays?.schedule);
+const checkGameDaySchedule: DatastoreCheck = ({ gameDays }) =>
+  checkSchedule(['gameDays', 'schedule'], gameDays?.schedule);
 
 const checks: readonly DatastoreCheck[] = [
   members,
   checkNetwork,
   preference,
   checkAccess,
-  lossLimit,
-  confirmations,
+  checkLossLimit,
+  checkConfirmations,
   gameDays,
-  outageLimit,
-  schedule,
+  checkOutageLimit,
+  checkGameDaySchedule,
   checkServices,
   checkValues,
 ];
 
-const sameRegions = (
+const checkSameRegions = (
   path: readonly string[],
   found: readonly string[],
   { members, what }: { readonly members: readonly string[]; readonly what: string },
-): readonly Problem[] => {
+): readonly ConfigProblem[] => {
   const missing = members.filter((region) => !found.includes(region));
   const extra = found.filter((region) => !members.includes(region));
   if (missing.length + extra.length === 0) return [];
   const wrong = [
-    ...(missing.length > 0 ? [`none for ${listed(missing)}`] : []),
-    ...(extra.length > 0 ? [`one for ${listed(extra)}`] : []),
+    ...(missing.length > 0 ? [`none for ${listOrNone(missing)}`] : []),
+    ...(extra.length > 0 ? [`one for ${listOrNone(extra)}`] : []),
   ];
   return [{ path, expected: what, got: wrong.join(' and ') }];
 };
@@ -202,11 +204,14 @@ const sameRegions = (
  * Reports each Region in `replicationGroups` that `regions` does not list. Reports nothing if `regions` itself is
  * invalid.
  */
-export const unlistedRegions = (found: readonly Region[], { regions = found }: Surroundings): readonly Problem[] =>
+export const checkUnlistedRegions = (
+  found: readonly Region[],
+  { regions = found }: ConfigScope,
+): readonly ConfigProblem[] =>
   found
     .filter((region) => !regions.includes(region))
     .map((region) => ({
       path: ['replicationGroups', region],
-      expected: `one of the Regions listed in regions (${listed(regions)})`,
-      got: shown(region),
+      expected: `one of the Regions listed in regions (${listOrNone(regions)})`,
+      got: formatConfigValue(region),
     }));

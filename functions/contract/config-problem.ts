@@ -2,7 +2,7 @@ import type * as z from 'zod';
 import { shortLine } from './plain-line.ts';
 
 /** A human-readable description of one problem in a configuration. */
-export interface Problem {
+export interface ConfigProblem {
   readonly path: readonly PropertyKey[];
   readonly expected: string;
   readonly got: string;
@@ -12,21 +12,21 @@ export interface Problem {
  * Formats a problem as `datastores.sessions.policy.lossLimit: expected …, got …`. The result is always one line,
  * whatever the value contains.
  */
-export const problemLine = ({ path, expected, got }: Problem): string =>
+export const problemLine = ({ path, expected, got }: ConfigProblem): string =>
   shortLine(`${path.length === 0 ? '' : `${dottedPath(path)}: `}expected ${expected}, got ${got}`, 2000);
 
 /** Lists everything in `input` that the schema rejects. */
-export const schemaProblems = (error: z.core.$ZodError, input: unknown): readonly Problem[] =>
+export const schemaProblems = (error: z.core.$ZodError, input: unknown): readonly ConfigProblem[] =>
   error.issues.flatMap((issue) => fromIssue(issue, input));
 
 /** Formats a value as one short line. */
-export const shown = (value: unknown): string => {
+export const formatConfigValue = (value: unknown): string => {
   if (value === undefined) return 'nothing';
-  const text = textOf(value);
+  const text = stringify(value);
   return text.length > 80 ? `${text.slice(0, 77)}...` : text;
 };
 
-const textOf = (value: unknown): string => {
+const stringify = (value: unknown): string => {
   try {
     return JSON.stringify(value) ?? typeof value;
   } catch {
@@ -35,38 +35,38 @@ const textOf = (value: unknown): string => {
   }
 };
 
-export const listed = (words: readonly string[]): string => (words.length === 0 ? 'none' : words.join(', '));
+export const listOrNone = (words: readonly string[]): string => (words.length === 0 ? 'none' : words.join(', '));
 
 /** Formats a path as `clientAlarms[0].name`. Long keys are truncated to leave room for the problem itself. */
-export const dottedPath = (path: Problem['path']): string =>
+export const dottedPath = (path: ConfigProblem['path']): string =>
   path
     .map((key, index) =>
       typeof key === 'number' ? `[${key}]` : `${index === 0 ? '' : '.'}${shortLine(String(key), 100)}`,
     )
     .join('');
 
-const mostLines = 20;
+const maxLines = 20;
 
 /** Limits a list to a readable length. If lines are dropped, a final line reports the total number of `what`. */
-export const firstOf = (lines: readonly string[], what: string): readonly string[] =>
-  lines.length > mostLines
-    ? [...lines.slice(0, mostLines), `showing the first ${mostLines} of ${lines.length} ${what}`]
+export const limitLines = (lines: readonly string[], what: string): readonly string[] =>
+  lines.length > maxLines
+    ? [...lines.slice(0, maxLines), `showing the first ${maxLines} of ${lines.length} ${what}`]
     : lines;
 
-const fromIssue = (issue: z.core.$ZodIssue, input: unknown): readonly Problem[] => {
-  const found = shown(valueAt(input, issue.path));
+const fromIssue = (issue: z.core.$ZodIssue, input: unknown): readonly ConfigProblem[] => {
+  const found = formatConfigValue(valueAt(input, issue.path));
   switch (issue.code) {
     case 'unrecognized_keys':
       return issue.keys.map((key) => ({
         path: [...issue.path, key],
         expected: 'no such member (is it misspelt?)',
-        got: shown(valueAt(input, [...issue.path, key])),
+        got: formatConfigValue(valueAt(input, [...issue.path, key])),
       }));
     case 'invalid_key':
       return issue.issues.map((inner) => ({
         path: issue.path,
         expected: `a key that is ${expectation(inner)}`,
-        got: shown(issue.path.at(-1)),
+        got: formatConfigValue(issue.path.at(-1)),
       }));
     case 'invalid_union':
       return fromUnion(issue, input);
@@ -79,15 +79,16 @@ const fromIssue = (issue: z.core.$ZodIssue, input: unknown): readonly Problem[] 
  * Reports only the union branch that the user most likely intended: the one that accepts this kind of value, has no
  * unknown members if possible, and has the fewest problems.
  */
-const fromUnion = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): readonly Problem[] => {
+const fromUnion = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): readonly ConfigProblem[] => {
   const isRoot = (inner: z.core.$ZodIssue) => inner.path.length === 0;
-  const meant = issue.errors
+  const intended = issue.errors
     .filter((branch) => !branch.some((inner) => isRoot(inner) && inner.code !== 'unrecognized_keys'))
     .toSorted((a, b) => Number(a.some(isRoot)) - Number(b.some(isRoot)) || a.length - b.length)[0];
-  if (meant) return meant.flatMap((inner) => fromIssue({ ...inner, path: [...issue.path, ...inner.path] }, input));
+  if (intended)
+    return intended.flatMap((inner) => fromIssue({ ...inner, path: [...issue.path, ...inner.path] }, input));
 
   const choices = [...new Set(issue.errors.flatMap((branch) => branch.filter(isRoot).map(expectation)))];
-  return [{ path: issue.path, expected: choices.join(' or '), got: shown(valueAt(input, issue.path)) }];
+  return [{ path: issue.path, expected: choices.join(' or '), got: formatConfigValue(valueAt(input, issue.path)) }];
 };
 
 const expectation = (issue: z.core.$ZodIssue): string => {
@@ -96,7 +97,7 @@ const expectation = (issue: z.core.$ZodIssue): string => {
   if (isMismatch && issue.message.startsWith('expected ')) return issue.message.replace('expected ', '');
   switch (issue.code) {
     case 'invalid_type':
-      return kinds[issue.expected] ?? `a ${issue.expected}`;
+      return typeNames[issue.expected] ?? `a ${issue.expected}`;
     case 'invalid_value':
       return issue.values.map((value) => `'${String(value)}'`).join(' or ');
     case 'too_small':
@@ -111,7 +112,7 @@ const expectation = (issue: z.core.$ZodIssue): string => {
   }
 };
 
-const kinds: Readonly<Record<string, string>> = {
+const typeNames: Readonly<Record<string, string>> = {
   int: 'a whole number',
   array: 'a list',
   object: 'an object',
@@ -129,6 +130,6 @@ const valueAt = (value: unknown, path: readonly PropertyKey[]): unknown =>
   );
 
 /** Returns a function that prefixes a problem's path. */
-export const below =
-  (...path: Problem['path']) =>
-  (problem: Problem): Problem => ({ ...problem, path: [...path, ...problem.path] });
+export const withPathPrefix =
+  (...path: ConfigProblem['path']) =>
+  (problem: ConfigProblem): ConfigProblem => ({ ...problem, path: [...path, ...problem.path] });

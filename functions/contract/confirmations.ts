@@ -21,7 +21,7 @@ interface Sources {
 
 /** Whether the configuration has enough ways to confirm an outage for an automatic failover. */
 export const canConfirm = (datastore: Datastore, succession: Succession): boolean =>
-  areEnough(sourcesOf(datastore, succession));
+  areEnough(getSources(datastore, succession));
 
 /**
  * Lists the additions that would each, on its own, allow all of these failovers to be automatic. Empty if no single
@@ -29,7 +29,7 @@ export const canConfirm = (datastore: Datastore, succession: Succession): boolea
  */
 export const waysToConfirm = (datastore: Datastore, successions: readonly Succession[]): readonly string[] =>
   additions
-    .filter(({ adds }) => successions.every((each) => areEnough({ ...sourcesOf(datastore, each), ...adds })))
+    .filter(({ adds }) => successions.every((each) => areEnough({ ...getSources(datastore, each), ...adds })))
     .map(({ remedy }) => remedy);
 
 const additions: readonly { readonly adds: Partial<Sources>; readonly remedy: string }[] = [
@@ -42,12 +42,12 @@ const additions: readonly { readonly adds: Partial<Sources>; readonly remedy: st
 const areEnough = ({ hasPath, hasWitness, alarm }: Sources): boolean =>
   [hasPath, hasWitness, alarm].filter(Boolean).length >= 2 && (hasWitness || alarm === 'outside');
 
-const sourcesOf = ({ network, clientAlarms }: Datastore, { target, primary, hasWitness }: Succession): Sources => {
+const getSources = ({ network, clientAlarms }: Datastore, { target, primary, hasWitness }: Succession): Sources => {
   const surviving = clientAlarms.filter(({ region }) => region !== primary);
-  const place = surviving.some(({ region }) => region !== target) ? 'outside' : 'inside';
+  const location = surviving.some(({ region }) => region !== target) ? 'outside' : 'inside';
   return {
     hasPath: network[target]?.reachesOthers === true,
     hasWitness,
-    alarm: surviving.length > 0 ? place : undefined,
+    alarm: surviving.length > 0 ? location : undefined,
   };
 };

@@ -26,18 +26,18 @@ const maxLength = 256;
  */
 export const expectedCron = (expression: string): string | undefined => {
   if (expression.length > maxLength) return `at most ${maxLength} characters`;
-  const written = expression.slice('cron('.length, -1).trim().split(/\s+/);
-  const [, , dayOfMonth, , dayOfWeek] = written;
-  if (dayOfWeek === undefined || written.length > fields.length)
+  const values = expression.slice('cron('.length, -1).trim().split(/\s+/);
+  const [, , dayOfMonth, , dayOfWeek] = values;
+  if (dayOfWeek === undefined || values.length > fields.length)
     return 'minutes, hours, day of the month, month, day of the week and year, such as cron(0 10 ? * TUE#1 *)';
   if (dayOfMonth !== '?' && dayOfWeek !== '?')
     return '? as the day of the month or as the day of the week, such as cron(0 10 ? * TUE *) or cron(0 10 1 * ? *)';
-  const wrong = fields.find((field, index) => !fits(written[index] ?? '*', field));
+  const wrong = fields.find((field, index) => !isValidField(values[index] ?? '*', field));
   return wrong && `${wrong.name} from ${wrong.min} to ${wrong.max}${wrong.or ? ` or ${wrong.or}` : ''}`;
 };
 
 /** The number in `/15`, `#2` or `L-3` is a step or offset, not a value of the field. */
-const fits = (text: string, { min, max, words }: Field): boolean =>
+const isValidField = (text: string, { min, max, words }: Field): boolean =>
   (text.replace(/(\/|#|(?<=\bL)-)\d+/gi, '').match(/\d+|\p{L}+/gu) ?? []).every((value) =>
     /\d/.test(value) ? Number(value) >= min && Number(value) <= max : words?.test(value),
   );

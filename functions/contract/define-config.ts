@@ -2,10 +2,10 @@ import type * as z from 'zod';
 import { checkBackups } from './backup-checks.ts';
 import { BackedUpCache } from './backups.ts';
 import { Config, type ConfigInput, Datastore } from './config.ts';
-import { checkDatastore, type Surroundings } from './config-checks.ts';
-import { below, firstOf, type Problem, problemLine, schemaProblems } from './config-problem.ts';
-import { checkRegions, type Named } from './config-regions.ts';
-import { tokensIn } from './config-tokens.ts';
+import { type ConfigScope, checkDatastore } from './config-checks.ts';
+import { type ConfigProblem, limitLines, problemLine, schemaProblems, withPathPrefix } from './config-problem.ts';
+import { checkRegions, type NamedDatastore } from './config-regions.ts';
+import { findCdkTokens } from './config-tokens.ts';
 import { checkServiceCount } from './ecs-services.ts';
 import { checkTakeovers } from './takeover.ts';
 
@@ -27,30 +27,30 @@ export class InvalidConfig extends Error {
  */
 export const defineConfig = (input: ConfigInput): Config => {
   const parsed = Config.safeParse(input);
-  const tokens = tokensIn(input);
+  const tokens = findCdkTokens(input);
   // The other checks would report a token as a misspelt value.
   const problems =
     tokens.length > 0
       ? tokens
       : [
           ...(parsed.success ? [] : schemaProblems(parsed.error, input)),
-          ...contradictions(input, parsed.error?.issues ?? []),
+          ...findInconsistencies(input, parsed.error?.issues ?? []),
         ];
   if (parsed.success && problems.length === 0) return parsed.data;
-  const invalid = new InvalidConfig(firstOf(problems.map(problemLine), 'problems'));
+  const invalid = new InvalidConfig(limitLines(problems.map(problemLine), 'problems'));
   // The stack trace begins at the caller, because the mistake is in the caller's file.
   Error.captureStackTrace(invalid, defineConfig);
   throw invalid;
 };
 
 /** Cross-checks every part that is valid on its own, so that one invalid part does not hide problems in the others. */
-const contradictions = (input: unknown, invalid: readonly z.core.$ZodIssue[]): readonly Problem[] => {
-  const surroundings: Surroundings = {
+const findInconsistencies = (input: unknown, invalid: readonly z.core.$ZodIssue[]): readonly ConfigProblem[] => {
+  const scope: ConfigScope = {
     regions: Config.shape.regions.safeParse(member(input, 'regions')).data,
     witness: Config.shape.witness.safeParse(member(input, 'witness')).data,
   };
-  const whole = wholeIn(member(input, 'datastores'), Datastore);
-  const backups = wholeIn(member(input, 'backups'), BackedUpCache);
+  const whole = validEntries(member(input, 'datastores'), Datastore);
+  const backups = validEntries(member(input, 'backups'), BackedUpCache);
   const tooMany = [
     ...checkCount(whole, 'datastores'),
     ...checkCount(backups, 'backups'),
@@ -59,14 +59,14 @@ const contradictions = (input: unknown, invalid: readonly z.core.$ZodIssue[]): r
   // The other checks compare every pair of caches, which is slow if there are thousands.
   if (tooMany.length > 0) return tooMany;
   const backedUp = backups.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
-  const ofCaches = [
-    ...checkBackups(backups, { surroundings, datastores: whole }),
-    ...whole.flatMap(([name, datastore]) => checkDatastore(datastore, surroundings).map(below('datastores', name))),
+  const cacheProblems = [
+    ...checkBackups(backups, { surroundings: scope, datastores: whole }),
+    ...whole.flatMap(([name, datastore]) => checkDatastore(datastore, scope).map(withPathPrefix('datastores', name))),
   ];
-  const complete = !mayHideCache(invalid) && !ofCaches.some(({ path }) => path[2] === 'replicationGroups');
+  const complete = !mayHideCache(invalid) && !cacheProblems.some(({ path }) => path[2] === 'replicationGroups');
   return [
-    ...checkRegions(surroundings, { whole, backedUp, complete }),
-    ...ofCaches,
+    ...checkRegions(scope, { whole, backedUp, complete }),
+    ...cacheProblems,
     ...checkTakeovers(whole, backups),
     ...checkUnique(whole),
   ];
@@ -104,7 +104,7 @@ const limits = {
 const checkCount = (
   caches: readonly (readonly [string, Pick<Datastore, 'replicationGroups'>])[],
   setting: keyof typeof limits,
-): readonly Problem[] => {
+): readonly ConfigProblem[] => {
   const { max, expected } = limits[setting];
   const members = caches.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
   return [...new Set(members)]
@@ -117,19 +117,19 @@ const checkCount = (
  * Two datastores that share one of these values would overwrite each other's published endpoint or promote each other's
  * clusters.
  */
-const checkUnique = (whole: readonly Named[]): readonly Problem[] => [
-  ...repeated(whole, { path: ['globalReplicationGroupId'], keys: (it) => [it.globalReplicationGroupId] }),
-  ...repeated(whole, { path: ['dns', 'record'], keys: ({ dns }) => (dns === 'none' ? [] : [dns.record]) }),
-  ...repeated(whole, {
+const checkUnique = (whole: readonly NamedDatastore[]): readonly ConfigProblem[] => [
+  ...findDuplicates(whole, { path: ['globalReplicationGroupId'], keys: (it) => [it.globalReplicationGroupId] }),
+  ...findDuplicates(whole, { path: ['dns', 'record'], keys: ({ dns }) => (dns === 'none' ? [] : [dns.record]) }),
+  ...findDuplicates(whole, {
     path: ['replicationGroups'],
     keys: (it) => Object.entries(it.replicationGroups).map(([region, id]) => `${id} in ${region}`),
   }),
 ];
 
-const repeated = (
-  whole: readonly Named[],
+const findDuplicates = (
+  whole: readonly NamedDatastore[],
   { path, keys }: { readonly path: readonly string[]; readonly keys: (datastore: Datastore) => readonly string[] },
-): readonly Problem[] => {
+): readonly ConfigProblem[] => {
   const first = new Map<string, string>();
   return whole.flatMap(([name, datastore]) =>
     keys(datastore).flatMap((key) => {
@@ -151,7 +151,7 @@ const member = (value: unknown, key: string): unknown =>
   typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined;
 
 /** Returns the entries of a record that are valid on their own, with their names. */
-const wholeIn = <T>(record: unknown, schema: z.ZodType<T>): readonly (readonly [string, T])[] =>
+const validEntries = <T>(record: unknown, schema: z.ZodType<T>): readonly (readonly [string, T])[] =>
   Object.entries(Object(record)).flatMap(([name, value]) => {
     const { data } = schema.safeParse(value);
     return data ? [[name, data] as const] : [];

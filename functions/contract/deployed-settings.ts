@@ -26,7 +26,7 @@ export const settingsVariable = 'DATASTORES';
 export const DeployedSettings = z.record(z.string(), z.tuple([Automation, Profile], z.unknown()));
 export type DeployedSettings = z.infer<typeof DeployedSettings>;
 
-export const deployedSettingsOf = (datastores: readonly (readonly [string, Datastore])[]): DeployedSettings =>
+export const buildDeployedSettings = (datastores: readonly (readonly [string, Datastore])[]): DeployedSettings =>
   Object.fromEntries(
     datastores.map(([name, { policy, profile, gameDays }]) => [
       name,

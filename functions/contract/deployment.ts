@@ -1,5 +1,5 @@
 import type { Config } from './config.ts';
-import type { OperationTrouble } from './names.ts';
+import type { OperationalAlarm } from './names.ts';
 import type { DatastoreName, Region } from './region.ts';
 
 /** Identifies the stacks of one configuration. An account has at most one unnamed deployment. */
@@ -9,13 +9,13 @@ export type Deployment = Pick<Config, 'account' | 'name'>;
 export const unnamedDeployment: Deployment = { account: '' };
 
 /** Returns the prefix of a deployment's resource names, such as `staging-`. Empty for the unnamed deployment. */
-export const prefixOf = ({ name }: Deployment): string => (name === undefined ? '' : `${name}-`);
+export const deploymentPrefix = ({ name }: Deployment): string => (name === undefined ? '' : `${name}-`);
 
 /**
  * Returns the fixed names that are specific to a deployment. The names in `names.ts` are the same in every deployment.
  */
-export const namesIn = (deployment: Deployment) => {
-  const prefix = prefixOf(deployment);
+export const deploymentNames = (deployment: Deployment) => {
+  const prefix = deploymentPrefix(deployment);
   const stem = `${prefix}failover`;
   // Bucket names must be globally unique.
   const bucket = (kind: string) => (region: Region) => `${stem}-${kind}-${deployment.account}-${region}`;
@@ -35,7 +35,7 @@ export const namesIn = (deployment: Deployment) => {
     /** Dashboard names must be unique across the account. */
     dashboard: (region: Region): string => `${stem}-${region}`,
     /** Alarms about the orchestrator itself, not about a datastore. */
-    operationAlarm: (trouble: OperationTrouble): string => `${stem}-${trouble}`,
+    operationAlarm: (problem: OperationalAlarm): string => `${stem}-${problem}`,
 
     /**
      * The automation switch, and an operator's acknowledgement of the last promotion. See `operator-parameters.ts`. A
@@ -59,9 +59,9 @@ export const namesIn = (deployment: Deployment) => {
 };
 
 /** Returns the workflow for a state machine in any deployment, such as `restore` for `staging-restore`. */
-export const workflowOf = (machine: string): string =>
+export const getWorkflowName = (machine: string): string =>
   machine.replace(/^[a-z0-9]+-(?=(failover|failover-approval|game-day|backup|restore)$)/, '');
 
 /** Describes a deployment for messages, such as `the deployment staging`. */
-export const deploymentText = (name: string | undefined): string =>
+export const describeDeployment = (name: string | undefined): string =>
   name === undefined ? 'the unnamed deployment' : `the deployment ${name}`;

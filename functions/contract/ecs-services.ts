@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { listed, type Problem, shown } from './config-problem.ts';
+import { type ConfigProblem, formatConfigValue, listOrNone } from './config-problem.ts';
 import { Region } from './region.ts';
 
 /** The `ecsServices` setting, which lists the services to restart when their Region publishes a new host. */
@@ -35,22 +35,30 @@ export interface WithServices {
 export const serviceName = ({ cluster, service }: EcsService): string => `${cluster}/${service}`;
 
 /** Lists the services of a datastore or cache in one Region. */
-export const servicesOf = ({ ecsServices }: Pick<WithServices, 'ecsServices'>, region: Region): readonly EcsService[] =>
-  ecsServices?.[region] ?? [];
+export const listEcsServices = (
+  { ecsServices }: Pick<WithServices, 'ecsServices'>,
+  region: Region,
+): readonly EcsService[] => ecsServices?.[region] ?? [];
 
 /** Lists the Regions in which a datastore or cache has services. */
 export const regionsWithServices = (cache: Pick<WithServices, 'ecsServices'>): readonly Region[] =>
-  Object.keys(cache.ecsServices ?? {}).filter((region) => servicesOf(cache, region).length > 0);
+  Object.keys(cache.ecsServices ?? {}).filter((region) => listEcsServices(cache, region).length > 0);
 
 export const hasServices = (cache: Pick<WithServices, 'ecsServices'>): boolean => regionsWithServices(cache).length > 0;
 
 /** Only the Regions in `replicationGroups` publish the host. Paths are relative to the datastore or cache. */
-export const checkServices = ({ ecsServices = {}, replicationGroups }: WithServices): readonly Problem[] =>
-  Object.entries(ecsServices).flatMap(([region, services]): readonly Problem[] => {
+export const checkServices = ({ ecsServices = {}, replicationGroups }: WithServices): readonly ConfigProblem[] =>
+  Object.entries(ecsServices).flatMap(([region, services]): readonly ConfigProblem[] => {
     const path = ['ecsServices', region];
     const members = Object.keys(replicationGroups);
     if (!members.includes(region))
-      return [{ path, expected: `a Region listed in replicationGroups (${listed(members)})`, got: shown(region) }];
+      return [
+        {
+          path,
+          expected: `a Region listed in replicationGroups (${listOrNone(members)})`,
+          got: formatConfigValue(region),
+        },
+      ];
     const seen = new Set<string>();
     return services.map(serviceName).flatMap((name, index) => {
       if (seen.has(name)) return [{ path: [...path, index], expected: 'each service once', got: `${name} again` }];
@@ -60,9 +68,9 @@ export const checkServices = ({ ecsServices = {}, replicationGroups }: WithServi
   });
 
 /** A service that is listed by several caches counts once. */
-export const checkServiceCount = (caches: readonly WithServices[]): readonly Problem[] =>
+export const checkServiceCount = (caches: readonly WithServices[]): readonly ConfigProblem[] =>
   [...new Set(caches.flatMap(regionsWithServices))].flatMap((region) => {
-    const { size } = new Set(caches.flatMap((cache) => servicesOf(cache, region).map(serviceName)));
+    const { size } = new Set(caches.flatMap((cache) => listEcsServices(cache, region).map(serviceName)));
     const expected = `at most ${maxServices} ecsServices in ${region}: move the rest to a separate deployment`;
     return size > maxServices ? [{ path: [], expected, got: String(size) }] : [];
   });

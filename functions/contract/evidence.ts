@@ -8,8 +8,8 @@ import { Guard } from './request.ts';
 /**
  * The result of one observation about an outage. Only `down`, which is a positive observation, can confirm an outage.
  */
-export const Verdict = z.enum(['down', 'up', 'unknown']);
-export type Verdict = z.infer<typeof Verdict>;
+export const OutageVerdict = z.enum(['down', 'up', 'unknown']);
+export type OutageVerdict = z.infer<typeof OutageVerdict>;
 
 /**
  * A confirmation of an outage, in addition to the fact that no data is arriving. `detail` is the human-readable
@@ -17,7 +17,7 @@ export type Verdict = z.infer<typeof Verdict>;
  */
 const Confirmation = z.strictObject({
   by: z.enum(['ownReach', 'primaryApi', 'clientView']),
-  verdict: Verdict,
+  verdict: OutageVerdict,
   /**
    * Whether the observation was made outside this Region, either by the witness or by a client alarm in another Region.
    */
@@ -65,7 +65,7 @@ export const Successor = z.strictObject({
 export type Successor = z.infer<typeof Successor>;
 
 /** The additional evidence that a switchover evaluates. */
-const Move = z.strictObject({
+const SwitchoverEvidence = z.strictObject({
   /** The member Regions that are unreachable. */
   dark: z.array(Region),
   /**
@@ -81,7 +81,7 @@ const Move = z.strictObject({
    */
   dns: z.strictObject({ obstacle: z.string().optional(), isAllowed: z.boolean() }).optional(),
 });
-export type Move = z.infer<typeof Move>;
+export type SwitchoverEvidence = z.infer<typeof SwitchoverEvidence>;
 
 /**
  * All inputs to a decision, as verdicts. Times are Unix timestamps in milliseconds on this Region's clock. A source
@@ -226,7 +226,7 @@ export const Evidence = z.strictObject({
    * effect.
    */
   acknowledgement: z.union([z.strictObject({ by: z.string() }), z.strictObject({ problem: z.string() })]).optional(),
-  move: Move.optional(),
+  move: SwitchoverEvidence.optional(),
   /** Only used for pages. Absent while the DNS record points all DNS clients to the published primary. */
   dns: DnsClients.optional(),
   /** The highest epoch that could be read. */
@@ -236,9 +236,9 @@ export const Evidence = z.strictObject({
 });
 export type Evidence = z.infer<typeof Evidence>;
 
-const Objection = z.strictObject({ guard: Guard, reason: z.string() });
+const GuardViolation = z.strictObject({ guard: Guard, reason: z.string() });
 /** A guard that blocks the promotion, with a human-readable reason. */
-export type Objection = z.infer<typeof Objection>;
+export type GuardViolation = z.infer<typeof GuardViolation>;
 
 /**
  * The action to take. `adopt`: this Region is already PRIMARY, so it only needs to be published. `objections` lists
@@ -249,7 +249,7 @@ export const Decision = z.strictObject({
   /** The guard that `reason` refers to, if any. */
   code: Guard.optional(),
   reason: z.string(),
-  objections: z.array(Objection),
-  waived: z.array(Objection),
+  objections: z.array(GuardViolation),
+  waived: z.array(GuardViolation),
 });
 export type Decision = z.infer<typeof Decision>;

@@ -1,5 +1,5 @@
 /** Extracts the execution name from an execution ARN. */
-export const executionNameOf = (arn: string): string => arn.split(':')[7] ?? arn;
+export const parseExecutionName = (arn: string): string => arn.split(':')[7] ?? arn;
 
 /**
  * Builds the name of an execution that gdf starts. The name marks a dry run or the backup for a move. A new input

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { Epoch } from './epoch.ts';
 import { Decision, Evidence, Trigger } from './evidence.ts';
 import { Fence } from './fence.ts';
-import { ExpectedLoss, Obstacle } from './journal.ts';
+import { ExpectedLoss, FailoverBlocker } from './journal.ts';
 import { PublishedEndpoint } from './published-endpoint.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 import { Guard } from './request.ts';
@@ -27,7 +27,7 @@ export type Execution = z.infer<typeof Execution>;
 export const ExecutionContext = z.object({ RedriveCount: z.number().int().min(0).optional() });
 
 /** The execution as the workflow passes it, with the whole context. */
-export const GivenExecution = Execution.extend({ context: ExecutionContext.optional() }).transform(
+export const ExecutionInput = Execution.extend({ context: ExecutionContext.optional() }).transform(
   ({ context, ...execution }): Execution => ({ ...execution, redrive: context?.RedriveCount ?? execution.redrive }),
 );
 
@@ -35,7 +35,7 @@ export const GivenExecution = Execution.extend({ context: ExecutionContext.optio
  * Input of the first step in every workflow. That step validates the request, so that an invalid request fails with a
  * named error.
  */
-export const OpenInput = z.strictObject({ request: z.unknown(), execution: GivenExecution });
+export const OpenInput = z.strictObject({ request: z.unknown(), execution: ExecutionInput });
 export type OpenInput = z.infer<typeof OpenInput>;
 
 /** Output of `OpenIncident`. Every later state uses it. */
@@ -85,7 +85,7 @@ export const Assessment = z.strictObject({
   evidence: Evidence,
   plan: z.array(PlannedCall).optional(),
   /** Dry runs only: the problems that would prevent the next failover from working. */
-  readiness: z.array(Obstacle).optional(),
+  readiness: z.array(FailoverBlocker).optional(),
 });
 export type Assessment = z.infer<typeof Assessment>;
 
@@ -158,7 +158,9 @@ export const DnsUpdated = z.strictObject({
 export type DnsUpdated = z.infer<typeof DnsUpdated>;
 
 /** A failure, as recorded by a workflow branch. */
-export const Failed = z.strictObject({ failed: z.strictObject({ Error: z.string(), Cause: z.string().optional() }) });
+export const BranchFailure = z.strictObject({
+  failed: z.strictObject({ Error: z.string(), Cause: z.string().optional() }),
+});
 
 /** Output of `VerifyCutover`. `differences` mark the incident as `degraded`, but do not fail it. */
 export const Verification = z.strictObject({

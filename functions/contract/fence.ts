@@ -79,12 +79,12 @@ const FencedShard = z.strictObject({
 });
 export type FencedShard = z.infer<typeof FencedShard>;
 
-export const FenceAnswer = z.strictObject({
+export const FenceResponse = z.strictObject({
   shards: z.array(FencedShard),
   /** The reason why shards could not be reached, or the command that they rejected. */
   detail: z.string().optional(),
 });
-export type FenceAnswer = z.infer<typeof FenceAnswer>;
+export type FenceResponse = z.infer<typeof FenceResponse>;
 
 /** The endpoint of a cache, without credentials. */
 export const CacheAddress = z.strictObject({

@@ -7,14 +7,17 @@ import type { Region } from './region.ts';
  * Returns the Region that takes over during game days: the first Region in `preference` other than `home`. Undefined if
  * game days are not configured.
  */
-export const awayOf = ({ gameDays, preference }: Pick<Datastore, 'gameDays' | 'preference'>): Region | undefined =>
+export const getGameDayTarget = ({
+  gameDays,
+  preference,
+}: Pick<Datastore, 'gameDays' | 'preference'>): Region | undefined =>
   gameDays && preference.find((region) => region !== gameDays.home);
 
 /**
  * The journal keys under which a game day records when each rehearsal last succeeded. The `RehearsalOverdue` finding is
  * based on them.
  */
-export const rehearsed = {
+export const rehearsalKeys = {
   gameDay: 'rehearsed game-day',
   alarm: 'rehearsed alarm',
   promotion: 'rehearsed promotion',

@@ -62,7 +62,7 @@ export const OutageEnd = z.enum([
 export type OutageEnd = z.infer<typeof OutageEnd>;
 
 /** The state of the secondary during a game day's outage. Times are Unix timestamps in milliseconds. */
-const HeldSecondary = z.strictObject({
+const PausedSecondary = z.strictObject({
   at: CacheAddress,
   shards: z.number().int(),
   /** The time at which the primary accepted the write at which the secondary should stop. */
@@ -83,7 +83,7 @@ const HeldSecondary = z.strictObject({
 });
 
 /** The promotion that a run requested during a game day's outage, as recorded in the journal. */
-const NotedCall = z.strictObject({
+const RecordedCall = z.strictObject({
   execution: z.string(),
   epoch: Epoch,
   calledAt: Instant,
@@ -94,11 +94,11 @@ const NotedCall = z.strictObject({
 /** The state that `HoldOutage` passes from one round to the next, once writes are paused. */
 export const HeldOutage = z.strictObject({
   fence: Fence,
-  secondary: HeldSecondary,
+  secondary: PausedSecondary,
   /** The times of the first failed check and of the first approval request. */
   detectedAt: Instant.optional(),
   askedAt: Instant.optional(),
-  call: NotedCall.optional(),
+  call: RecordedCall.optional(),
   /** The time since which the secondary has reported itself as a primary. */
   promotingSince: Instant.optional(),
   /**
@@ -109,7 +109,7 @@ export const HeldOutage = z.strictObject({
 export type HeldOutage = z.infer<typeof HeldOutage>;
 
 /** Output of `MoveAway`, `HoldOutage` and `MoveHome`: the result of the run that moved the primary. */
-export const Move = z.strictObject({
+export const GameDayMove = z.strictObject({
   isOver: z.boolean(),
   /** The latest execution that was started for this cutover, and the number of attempts. */
   execution: z.string(),
@@ -136,7 +136,7 @@ export const Move = z.strictObject({
   /** Whether a test write succeeded at the end of an outage that is not followed by a soak. */
   isServed: z.boolean().optional(),
 });
-export type Move = z.infer<typeof Move>;
+export type GameDayMove = z.infer<typeof GameDayMove>;
 
 /** Output of `WatchSoak`. */
 export const Soak = z.strictObject({
@@ -171,9 +171,9 @@ export type Rollouts = z.infer<typeof Rollouts>;
 export const GameDayState = z.object({
   day: GameDay,
   alarm: AlarmTrial.optional(),
-  movedAway: Move.optional(),
+  movedAway: GameDayMove.optional(),
   soak: Soak.optional(),
-  movedHome: Move.optional(),
+  movedHome: GameDayMove.optional(),
   rollouts: Rollouts.optional(),
   error: CaughtError.optional(),
 });

@@ -264,11 +264,11 @@ export type ProbeMemory = z.infer<typeof ProbeMemory>;
 /**
  * A problem that would prevent the next failover from working properly. The runbook has a section for each `reason`.
  */
-export const Obstacle = z.object({ reason: z.string(), detail: z.string() });
-export type Obstacle = z.infer<typeof Obstacle>;
+export const FailoverBlocker = z.object({ reason: z.string(), detail: z.string() });
+export type FailoverBlocker = z.infer<typeof FailoverBlocker>;
 
 /** A problem that was detected in the last few minutes, or whose resolution has not been paged yet. */
-export const Standing = z.object({
+export const ActiveAlert = z.object({
   reason: z.string(),
   /** The detail from the last pass. Absent if that pass did not find the problem. */
   detail: z.string().optional(),
@@ -277,20 +277,20 @@ export const Standing = z.object({
   lastSeenAt: Instant,
   pagedAt: Instant.optional(),
 });
-export type Standing = z.infer<typeof Standing>;
+export type ActiveAlert = z.infer<typeof ActiveAlert>;
 
 /**
  * The reason why a Region cannot take over. Times are Unix timestamps in milliseconds, on the clock of the Region that
  * records it.
  */
-const Inability = z.object({
+const Ineligibility = z.object({
   region: Region,
   detail: z.string(),
   seenAt: z.number(),
   /** The reason only counts once it is observed at or after this time, because it may be transient. */
   countsFrom: z.number(),
 });
-export type Inability = z.infer<typeof Inability>;
+export type Ineligibility = z.infer<typeof Ineligibility>;
 
 /** The endpoints of a Region's member, as reported by ElastiCache. */
 const ReportedEndpoints = z.object({
@@ -338,7 +338,7 @@ export const ReconcileMemory = z.object({
   /** The action that a run would take, as last predicted by `Reconcile`. A change ends the backoff between runs. */
   prospect: z.string().optional(),
   /** The active alerts. See problems/memory.ts. */
-  standing: z.array(Standing).readonly().optional(),
+  standing: z.array(ActiveAlert).readonly().optional(),
   /** The start of the change that the Global Datastore's status reports, as a Unix timestamp in milliseconds. */
   changingSince: z.number().optional(),
   /**
@@ -355,9 +355,9 @@ export const ReconcileMemory = z.object({
   adoptionNotedAt: z.number().optional(),
   /** The time of the last readiness check for the next failover, and the blockers (`obstacles`) that it found. */
   checkedAheadAt: Instant.optional(),
-  obstacles: z.array(Obstacle).optional(),
+  obstacles: z.array(FailoverBlocker).optional(),
   /** The reasons why this Region and, during an outage, the preferred Region cannot take over. */
-  inabilities: z.array(Inability).optional().catch(undefined),
+  inabilities: z.array(Ineligibility).optional().catch(undefined),
   /** Acknowledgements that were read from other Regions, cached in case those Regions stop responding. */
   acknowledgements: z
     .array(z.object({ readIn: Region, given: Acknowledgement }))
@@ -372,11 +372,14 @@ export type ReconcileMemory = z.infer<typeof ReconcileMemory>;
  */
 export type RoleMemory = Pick<ReconcileMemory, 'sawItselfSecondary' | 'secondaryAtEpoch' | 'demotedUnder'>;
 
-type Noted = Pick<Intent, 'fence' | 'fenceChanges'>;
+type StoredFence = Pick<Intent, 'fence' | 'fenceChanges'>;
 
 /** Converts a fence to its journal format, which earlier versions can read. */
-export const toNote = ({ changes, ...fence }: Fence): Noted => ({ fence, ...(changes && { fenceChanges: changes }) });
+export const toStoredFence = ({ changes, ...fence }: Fence): StoredFence => ({
+  fence,
+  ...(changes && { fenceChanges: changes }),
+});
 
 /** Returns the fence that was recorded with a call. */
-export const fenceOf = ({ fence, fenceChanges }: Noted): Fence | undefined =>
+export const fromStoredFence = ({ fence, fenceChanges }: StoredFence): Fence | undefined =>
   fence && { ...fence, ...(fenceChanges && { changes: fenceChanges }) };

@@ -1,22 +1,22 @@
-import { idsIn, isTestedIn, type WithClusters } from './backup-clusters.ts';
+import { clusterIdsInRegion, isTestedInRegion, type WithClusters } from './backup-clusters.ts';
 import type { BackedUpCache, Restore } from './backups.ts';
-import { below, type Problem, shown } from './config-problem.ts';
+import { type ConfigProblem, formatConfigValue, withPathPrefix } from './config-problem.ts';
 import { maxIdLength } from './kinds.ts';
 
-type Others = readonly (readonly [string, WithClusters])[];
+type OtherCaches = readonly (readonly [string, WithClusters])[];
 
 /**
  * Finds the settings that do not match the kind of cache. `others` are all other caches and datastores. Paths are
  * relative to the cache.
  */
-export const checkKind = (cache: BackedUpCache, others: Others): readonly Problem[] => [
+export const checkKind = (cache: BackedUpCache, others: OtherCaches): readonly ConfigProblem[] => [
   ...(cache.kind === 'serverless' ? checkServerless(cache) : checkNodes(cache)),
   ...checkLengths(cache),
-  ...(cache.kind === undefined ? [] : checkOwnIds(cache, others)),
+  ...(cache.kind === undefined ? [] : checkUniqueIds(cache, others)),
 ];
 
 /** If none of the settings suit a serverless cache, `kind` itself is reported as the mistake. */
-const checkServerless = (cache: BackedUpCache): readonly Problem[] => {
+const checkServerless = (cache: BackedUpCache): readonly ConfigProblem[] => {
   const all = Object.values(cache.restore);
   return !cache.access.tls && all.length > 0 && all.every(({ subnets, subnetGroup }) => subnetGroup && !subnets)
     ? [
@@ -29,12 +29,12 @@ const checkServerless = (cache: BackedUpCache): readonly Problem[] => {
     : checkServerlessSettings(cache);
 };
 
-const checkServerlessSettings = (cache: BackedUpCache): readonly Problem[] => [
+const checkServerlessSettings = (cache: BackedUpCache): readonly ConfigProblem[] => [
   ...(cache.access.tls ? [] : [problem(['access', 'tls'], 'true, because a serverless cache always uses TLS', false)]),
   ...(cache.clusterMode === false
     ? [problem(['clusterMode'], 'nothing, because a serverless cache always has cluster mode', false)]
     : []),
-  ...inEachRegion(cache, (settings, region) => [
+  ...checkEachRegion(cache, (settings, region) => [
     ...checkSubnets(settings),
     ...(['nodeType', 'parameterGroup'] as const)
       .filter((setting) => settings[setting])
@@ -50,7 +50,7 @@ const checkServerlessSettings = (cache: BackedUpCache): readonly Problem[] => [
   ]),
 ];
 
-const checkSubnets = ({ subnets, subnetGroup }: Restore): readonly Problem[] => {
+const checkSubnets = ({ subnets, subnetGroup }: Restore): readonly ConfigProblem[] => {
   if (subnetGroup !== undefined)
     return [problem(['subnetGroup'], 'only subnets, because a serverless cache has no subnet group', subnetGroup)];
   return subnets ? [] : [problem(['subnets'], 'the subnet ids for the restored cache')];
@@ -62,10 +62,10 @@ const checkSubnets = ({ subnets, subnetGroup }: Restore): readonly Problem[] => 
  */
 const needsUserGroup = (cache: BackedUpCache, region: string): boolean => {
   const { auth } = cache.access;
-  return auth !== 'none' && ('secret' in auth || !isTestedIn(cache, region));
+  return auth !== 'none' && ('secret' in auth || !isTestedInRegion(cache, region));
 };
 
-const checkNodes = (cache: BackedUpCache): readonly Problem[] => {
+const checkNodes = (cache: BackedUpCache): readonly ConfigProblem[] => {
   const { kind, restore, clusterMode } = cache;
   const all = Object.values(restore);
   if (kind === undefined && all.length > 0 && all.every(({ subnets, subnetGroup }) => subnets && !subnetGroup))
@@ -74,7 +74,7 @@ const checkNodes = (cache: BackedUpCache): readonly Problem[] => {
     ...(kind === 'node' && clusterMode
       ? [problem(['clusterMode'], 'nothing, because a standalone node does not support cluster mode', true)]
       : []),
-    ...inEachRegion(cache, ({ subnetGroup, subnets }) => {
+    ...checkEachRegion(cache, ({ subnetGroup, subnets }) => {
       if (subnets)
         return [problem(['subnets'], 'only a subnetGroup, because subnets are for a serverless cache', subnets)];
       return subnetGroup === undefined ? [problem(['subnetGroup'], 'the name of an ElastiCache subnet group')] : [];
@@ -82,7 +82,7 @@ const checkNodes = (cache: BackedUpCache): readonly Problem[] => {
   ];
 };
 
-const checkLengths = ({ kind, home, replicationGroups }: BackedUpCache): readonly Problem[] =>
+const checkLengths = ({ kind, home, replicationGroups }: BackedUpCache): readonly ConfigProblem[] =>
   Object.entries(replicationGroups)
     .filter(([region, id]) => id.length > maxIdLength && !(kind === 'node' && region === home))
     .map(([region, id]) => {
@@ -94,21 +94,23 @@ const checkLengths = ({ kind, home, replicationGroups }: BackedUpCache): readonl
  * ElastiCache allows caches of different kinds to share an id, but this project uses the id to choose which API to
  * call.
  */
-const checkOwnIds = ({ replicationGroups }: BackedUpCache, others: Others): readonly Problem[] =>
+const checkUniqueIds = ({ replicationGroups }: BackedUpCache, others: OtherCaches): readonly ConfigProblem[] =>
   Object.entries(replicationGroups).flatMap(([region, id]) => {
-    const [owner] = others.find(([, other]) => idsIn(other, region).includes(id)) ?? [];
+    const [owner] = others.find(([, other]) => clusterIdsInRegion(other, region).includes(id)) ?? [];
     const expected = `an id that ${owner} does not use in ${region}, even if the two caches are of different kinds`;
     return owner === undefined ? [] : [problem(['replicationGroups', region], expected, id)];
   });
 
-const inEachRegion = (
+const checkEachRegion = (
   { restore }: BackedUpCache,
-  check: (settings: Restore, region: string) => readonly Problem[],
-): readonly Problem[] =>
-  Object.entries(restore).flatMap(([region, settings]) => check(settings, region).map(below('restore', region)));
+  check: (settings: Restore, region: string) => readonly ConfigProblem[],
+): readonly ConfigProblem[] =>
+  Object.entries(restore).flatMap(([region, settings]) =>
+    check(settings, region).map(withPathPrefix('restore', region)),
+  );
 
-const problem = (path: Problem['path'], expected: string, got?: unknown): Problem => ({
+const problem = (path: ConfigProblem['path'], expected: string, got?: unknown): ConfigProblem => ({
   path,
   expected,
-  got: shown(got),
+  got: formatConfigValue(got),
 });

@@ -1,4 +1,4 @@
-import { type Cluster, idsIn, testClusterOf } from './backup-clusters.ts';
+import { type Cluster, clusterIdsInRegion, getTestClusterId } from './backup-clusters.ts';
 import type { BackedUpCache, Kind } from './backups.ts';
 import type { Config } from './config.ts';
 
@@ -22,9 +22,9 @@ interface Traits {
   readonly restoredAs: Kind | undefined;
 }
 
-type OfKind = Pick<BackedUpCache, 'kind'>;
+type WithKind = Pick<BackedUpCache, 'kind'>;
 
-export const traitsOf = ({ kind }: OfKind): Traits =>
+export const getKindTraits = ({ kind }: WithKind): Traits =>
   kind === 'serverless'
     ? { hasNodes: false, needsProof: true, restoredAs: kind }
     : { hasNodes: true, needsProof: false, restoredAs: undefined };
@@ -38,12 +38,12 @@ export const maxIdLength = 40;
  * Returns the kind of the cluster with this id, according to the configuration. A standalone node's id refers to a
  * replication group once the node has been deleted and replaced by a restore.
  */
-export const kindAt = (config: Config, { region, id }: Cluster): Kind | undefined => {
+export const getClusterKind = (config: Config, { region, id }: Cluster): Kind | undefined => {
   for (const [name, cache] of Object.entries({ ...config.backups })) {
     if (cache.kind === undefined) continue;
     if (region === cache.home && id === cache.replicationGroups[region]) return cache.kind;
-    const isOwn = idsIn(cache, region).includes(id) || id === testClusterOf(config, name);
-    if (isOwn) return traitsOf(cache).restoredAs;
+    const isOwn = clusterIdsInRegion(cache, region).includes(id) || id === getTestClusterId(config, name);
+    if (isOwn) return getKindTraits(cache).restoredAs;
   }
   return undefined;
 };
@@ -52,9 +52,9 @@ export const kindAt = (config: Config, { region, id }: Cluster): Kind | undefine
  * Returns the kind of snapshot behind the backup with this name. A standalone node uses the same kind as any other
  * node.
  */
-export const kindOfBackup = ({ backups = {} }: Config, backup: string): Kind | undefined => {
+export const getBackupKind = ({ backups = {} }: Config, backup: string): Kind | undefined => {
   const [, cache] = Object.entries(backups).find(([name]) => name === backup.replace(/-\d{12}$/, '')) ?? [];
-  return cache && traitsOf(cache).restoredAs;
+  return cache && getKindTraits(cache).restoredAs;
 };
 
 /**
@@ -62,10 +62,10 @@ export const kindOfBackup = ({ backups = {} }: Config, backup: string): Kind | u
  * cluster's AUTH token. The test requires extra permissions, which may not fit in a full stack from an earlier release
  * that uses user groups. Such stacks never contain a serverless cache.
  */
-export const isPasswordTried = (cache: BackedUpCache, region: string): boolean => {
+export const isPasswordTested = (cache: BackedUpCache, region: string): boolean => {
   const [{ auth }, restore] = [cache.access, cache.restore[region]];
   if (auth === 'none' || !('secret' in auth) || !restore) return false;
-  return !restore.userGroups || !traitsOf(cache).hasNodes;
+  return !restore.userGroups || !getKindTraits(cache).hasNodes;
 };
 
 /**

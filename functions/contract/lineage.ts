@@ -14,7 +14,7 @@ export const emptyOrigin = 'nothing';
 export const emptyDataFrom = '1970-01-01T00:00:00.000Z';
 
 /** A cluster that a restore created. */
-const Restored = z.object({
+const RestoredCluster = z.object({
   region: Region,
   backup: z.string(),
   /** The point in time that the backup captures. */
@@ -32,13 +32,13 @@ const Restored = z.object({
   /** The time at which clients were moved to the cluster. */
   usedAt: Instant.optional(),
 });
-export type Restored = z.infer<typeof Restored>;
+export type RestoredCluster = z.infer<typeof RestoredCluster>;
 
 /**
  * The restored clusters in one Region that clients were moved to. The file is stored next to the backups and replicated
  * with them.
  */
-export const UsedRestores = z.array(Restored.required({ usedAt: true }));
+export const UsedRestores = z.array(RestoredCluster.required({ usedAt: true }));
 export type UsedRestore = z.infer<typeof UsedRestores>[number];
 
 /** A loss of keys that was paged as `DATA LOST`. It occurred after `since` and was detected at `at`. */
@@ -46,7 +46,7 @@ const Loss = z.object({ since: Instant, at: Instant, isFlush: z.boolean() });
 export type Loss = z.infer<typeof Loss>;
 
 /** The contents of a shard at the time of a check. */
-const HeldShard = z.object({
+const ShardContents = z.object({
   shard: z.string(),
   /** The id of the shard's replication stream or, for a serverless cache, its creation time. */
   stream: z.string(),
@@ -54,20 +54,20 @@ const HeldShard = z.object({
   expiring: z.number().optional(),
   averageTtlMs: z.number().optional(),
 });
-export type HeldShard = z.infer<typeof HeldShard>;
+export type ShardContents = z.infer<typeof ShardContents>;
 
 /** A Region's record of one of its clusters. */
-export const Held = z.object({
+export const ClusterRecord = z.object({
   /** The contents of the cluster when clients last used it, under any epoch. */
-  shards: z.array(HeldShard).readonly(),
+  shards: z.array(ShardContents).readonly(),
   /** The time of that check. Absent if no key expires, so that an idle cache's record does not change. */
   at: Instant.optional(),
   /** The most recent losses since clients moved to the cluster, oldest first. */
   losses: z.array(Loss).readonly().optional(),
   /** Set from the creation of a cluster until it is added to `UsedRestores`. */
-  restored: Restored.optional(),
+  restored: RestoredCluster.optional(),
 });
-export type Held = z.infer<typeof Held>;
+export type ClusterRecord = z.infer<typeof ClusterRecord>;
 
 /** The key of the `UsedRestores` file. No release mistakes it for a backup, because its name has no timestamp. */
 export const restoresKey = (cache: string): string => `${cache}-restores.json`;
@@ -75,7 +75,7 @@ export const restoresKey = (cache: string): string => `${cache}-restores.json`;
 const maxLosses = 5;
 
 /** Adds a loss, unless it is already recorded. */
-export const withLoss = ({ losses = [], ...held }: Held, loss: Loss): Held => ({
-  ...held,
+export const withLoss = ({ losses = [], ...record }: ClusterRecord, loss: Loss): ClusterRecord => ({
+  ...record,
   losses: [...losses.filter(({ at }) => at !== loss.at), loss].slice(-maxLosses),
 });

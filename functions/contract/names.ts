@@ -69,7 +69,7 @@ export const runbookPath = 'docs/runbook.md';
  * The failure modes of the orchestrator itself. If an execution ends in one of these ways, either it could not send a
  * page or its page explains why.
  */
-export type OperationTrouble =
+export type OperationalAlarm =
   | 'executions-failed'
   | 'executions-timed-out'
   | 'executions-aborted'
@@ -103,10 +103,10 @@ export type Channel = (typeof channels)[number];
 export const hostMembers = ['primary', 'reader', 'configuration'] as const;
 export const plainMembers = [...hostMembers, 'port'] as const;
 /** Only with `ecsServices`. An IAM token is signed for the id and Region of the cluster that the host points to. */
-export const loginMembers = ['cluster-id', 'region'] as const;
+export const iamAuthMembers = ['cluster-id', 'region'] as const;
 /** The writable host and its port in a single value, as a URL and as `host:port`. Every kind of cache has both. */
 export const addressMembers = ['url', 'address'] as const;
-export type PlainMember = (typeof plainMembers | typeof loginMembers | typeof addressMembers)[number];
+export type PlainMember = (typeof plainMembers | typeof iamAuthMembers | typeof addressMembers)[number];
 
 /** This project's metrics. Their only dimension is `Datastore`, unless noted otherwise. */
 export const metrics = {

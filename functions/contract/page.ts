@@ -1,5 +1,5 @@
 import type { Advice } from './advice.ts';
-import type { Verdict } from './availability.ts';
+import type { AvailabilityVerdict } from './availability.ts';
 import type { GameDayPause } from './journal.ts';
 import type { PageCommand, PageRequest } from './message.ts';
 import type { Region } from './region.ts';
@@ -61,14 +61,14 @@ export interface Page {
   /** Additional text at the end of the subject. */
   readonly headline?: string | undefined;
   /** The known write availability. */
-  readonly clients: Verdict;
+  readonly clients: AvailabilityVerdict;
   /** A description of what happened, for line 1. It never says whether clients can write. */
   readonly summary?: string | undefined;
   /** The single next step. If absent, line 2 is derived from the other members. */
   readonly todo?: Advice | undefined;
   /** The sender's other problems that have been paged and are still ongoing. */
   readonly open?: readonly string[];
-  readonly move?: Move | undefined;
+  readonly move?: PageMove | undefined;
   /** The game day pause that is recorded in the journal, and the time of the page. */
   readonly gameDay?: { readonly pause: GameDayPause; readonly now: number } | undefined;
   /** The error code with which the cache rejects writes, if `clients` does not include it. */
@@ -86,8 +86,8 @@ export interface Page {
   /**
    * The alert that this page opens, if a later page resolves it through `ends`. `pageOnce` sets both for outage pages.
    */
-  readonly opens?: Trouble | undefined;
-  readonly ends?: readonly Trouble[];
+  readonly opens?: AlertKey | undefined;
+  readonly ends?: readonly AlertKey[];
   /** Whether the page opens an incident. By default, this depends on `opens` and the kind of page. */
   readonly wakes?: boolean;
   /** Makes the dedup key unique for an incident that an operator must resolve. Defaults to the execution name. */
@@ -95,7 +95,7 @@ export interface Page {
 }
 
 /** A cutover of clients to another cluster. */
-export interface Move {
+export interface PageMove {
   /** `offered`: nothing has moved yet. `done`: this page reports the cutover. `past`: clients already use `to`. */
   readonly stage: 'offered' | 'done' | 'past';
   readonly from?: Region | undefined;
@@ -117,5 +117,5 @@ export interface Cooldown {
  * The dedup key of an alert that a later page resolves. Each alert has a separate incident, because a page that is
  * added to an acknowledged incident does not notify anyone.
  */
-export type Trouble = TroubleWord | `${TroubleWord}/${string}`;
-export type TroubleWord = 'ALARM' | 'APPROVE' | 'HELD' | 'HELP' | 'SEPARATE' | 'DIFFERENCE';
+export type AlertKey = AlertKind | `${AlertKind}/${string}`;
+export type AlertKind = 'ALARM' | 'APPROVE' | 'HELD' | 'HELP' | 'SEPARATE' | 'DIFFERENCE';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { type Deployment, namesIn } from './deployment.ts';
+import { type Deployment, deploymentNames } from './deployment.ts';
 import { channels } from './names.ts';
 
 /** The response from `Reconcile` to a test page request, with the result for each topic in its Region. */
@@ -20,5 +20,5 @@ export type PagingTest = z.infer<typeof PagingTest>;
  * Returns the alarm that a test forces. It exists in every Region, only pages, and is the least likely to be in ALARM
  * already. A dedicated alarm would use up one of the stack's few remaining resources.
  */
-export const testAlarmOf = (deployment: Deployment): string =>
-  namesIn(deployment).operationAlarm('executions-timed-out');
+export const getTestAlarmName = (deployment: Deployment): string =>
+  deploymentNames(deployment).operationAlarm('executions-timed-out');

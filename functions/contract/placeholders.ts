@@ -1,19 +1,19 @@
 /** The placeholders for a name and a reason in the commands that pages suggest. */
-export const unnamed = 'YOUR NAME';
-export const unexplained = 'YOUR REASON';
+export const namePlaceholder = 'YOUR NAME';
+export const reasonPlaceholder = 'YOUR REASON';
 
 /**
  * The placeholder that `gdf init` writes for a value that only the user knows. A configuration that contains it is
  * never valid.
  */
-export const toFillIn = 'FILL IN';
+export const initPlaceholder = 'FILL IN';
 
 /** The name that is recorded for an approver who did not replace the placeholder. */
-export const anonymous = 'somebody who gave no name';
+export const anonymousApprover = 'somebody who gave no name';
 
 /** Returns a user-provided name or reason, or undefined if it is blank or still a placeholder. */
 export const filledIn = (text: string | undefined): string | undefined =>
-  ['', unnamed, unexplained].includes(text?.trim().toUpperCase() ?? '') ? undefined : text;
+  ['', namePlaceholder, reasonPlaceholder].includes(text?.trim().toUpperCase() ?? '') ? undefined : text;
 
 /** Removes the name and reason from a workflow input if they were not filled in. */
 export const withoutPlaceholders = <Input extends object>(input: Input): Input => {

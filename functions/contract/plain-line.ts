@@ -2,17 +2,17 @@
  * Control characters (C0, DEL, C1), Unicode line and paragraph separators, bidirectional controls, the byte order mark
  * and unpaired surrogates. Untrusted text could use these to forge log lines, hide itself or break a parser.
  */
-export const unsafe = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\uFEFF]+/gu;
+export const unsafeCharacters = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\uFEFF]+/gu;
 
 /**
  * Sanitises text from users, events and other services into a single line. Each sequence of unsafe characters becomes
  * one space.
  */
-export const plainLine = (text: string): string => text.replace(unsafe, ' ');
+export const plainLine = (text: string): string => text.replace(unsafeCharacters, ' ');
 
 /** Like `plainLine`, but truncates to `maxLength` characters. Truncated text ends with its original length. */
-export const shortLine = (text: string, most: number): string => {
-  if (text.length <= most) return plainLine(text);
+export const shortLine = (text: string, maxLength: number): string => {
+  if (text.length <= maxLength) return plainLine(text);
   // If truncation splits a surrogate pair, the remaining half becomes a space and is trimmed.
-  return `${plainLine(text.slice(0, most)).trimEnd()}… ${text.length} characters in total`;
+  return `${plainLine(text.slice(0, maxLength)).trimEnd()}… ${text.length} characters in total`;
 };

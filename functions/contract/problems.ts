@@ -5,18 +5,18 @@ import { withoutPlaceholders } from './placeholders.ts';
 import { shortLine } from './plain-line.ts';
 
 /** An issue may quote every key of the input. These limits leave room for a hint within an error's 4000 characters. */
-const mostIssues = 8;
-const longestIssue = 400;
+const maxIssues = 8;
+const maxIssueLength = 400;
 
 /**
  * Formats the first few zod issues as one short line, each with its path. If the value as a whole is invalid,
  * `rootName` is used as the path.
  */
-export const problems = ({ issues }: z.ZodError, whole: string): string => {
+export const formatZodIssues = ({ issues }: z.ZodError, rootName: string): string => {
   const first = issues
-    .slice(0, mostIssues)
-    .map(({ path, message }) => shortLine(`${toDotPath(path) || whole}: ${message}`, longestIssue));
-  return [...first, ...(issues.length > mostIssues ? [`${issues.length} problems in total`] : [])].join('; ');
+    .slice(0, maxIssues)
+    .map(({ path, message }) => shortLine(`${toDotPath(path) || rootName}: ${message}`, maxIssueLength));
+  return [...first, ...(issues.length > maxIssues ? [`${issues.length} problems in total`] : [])].join('; ');
 };
 
 /** Parses a workflow request. Throws `InvalidRequest` with the problems, the known fields and the hints. */
@@ -28,5 +28,5 @@ export const parseRequest = <Schema extends z.ZodObject>(
   const parsed = schema.safeParse(input);
   if (parsed.success) return withoutPlaceholders(parsed.data);
   const fields = `known fields: ${Object.keys(schema.shape).join(', ')}`;
-  throw new InvalidRequest([problems(parsed.error, 'the input'), fields, ...hints].join('; '));
+  throw new InvalidRequest([formatZodIssues(parsed.error, 'the input'), fields, ...hints].join('; '));
 };

@@ -1,6 +1,6 @@
 import type { BackedUpCache } from './backups.ts';
 import type { Config, Datastore } from './config.ts';
-import { type EcsService, serviceName, servicesOf } from './ecs-services.ts';
+import { type EcsService, listEcsServices, serviceName } from './ecs-services.ts';
 import type { DatastoreName, Region } from './region.ts';
 
 /** Lists the datastores and the caches under `backups`. Their names are unique. */
@@ -16,12 +16,12 @@ export interface ListedService extends EcsService {
 }
 
 /** Lists the services in a Region, without duplicates. */
-export const servicesIn = (config: Config, region: Region): readonly ListedService[] => {
+export const listServicesInRegion = (config: Config, region: Region): readonly ListedService[] => {
   const byName = new Map<string, ListedService>();
   for (const [name, cache] of protectedCaches(config))
-    for (const service of servicesOf(cache, region)) {
-      const known = byName.get(serviceName(service));
-      byName.set(serviceName(service), { ...service, caches: known ? [...known.caches, name] : [name] });
+    for (const service of listEcsServices(cache, region)) {
+      const existing = byName.get(serviceName(service));
+      byName.set(serviceName(service), { ...service, caches: existing ? [...existing.caches, name] : [name] });
     }
   return [...byName.values()];
 };

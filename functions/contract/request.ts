@@ -21,7 +21,7 @@ export const guards = [
   'NotPreferred',
   'LossAboveLimit',
 ] as const;
-const Waivable = z.enum(guards);
+const WaivableGuard = z.enum(guards);
 
 /**
  * The additional guards for a switchover. They cannot be waived: an operator who must move the primary anyway starts a
@@ -54,7 +54,7 @@ export const FailoverRequest = z.strictObject({
   /** `alarm` and `reconcile` are our own triggers, and make the run automatic. */
   requestedBy: z.string().max(200).optional(),
   /** The names of the guards that the operator waives. */
-  override: z.array(Waivable).max(guards.length).default([]),
+  override: z.array(WaivableGuard).max(guards.length).default([]),
   /** The run is held if it finds that a different Region is the primary. */
   expectedPrimary: Region.optional(),
 });

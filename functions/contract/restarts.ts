@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { Obstacle, Standing } from './journal.ts';
+import { ActiveAlert, FailoverBlocker } from './journal.ts';
 import { Instant } from './region.ts';
 
 /**
@@ -8,8 +8,8 @@ import { Instant } from './region.ts';
  */
 
 /** The reason why a service is not picking up the new host. A reader from an earlier release only prints the reason. */
-const Stuck = z.object({ reason: z.string(), detail: z.string() });
-export type Stuck = z.infer<typeof Stuck>;
+const StuckReason = z.object({ reason: z.string(), detail: z.string() });
+export type StuckReason = z.infer<typeof StuckReason>;
 
 /** The latest restart of a service. */
 const Restart = z.object({
@@ -40,11 +40,11 @@ const Restart = z.object({
   deployment: z.string().optional(),
   /** A human-readable description of the rollout's progress. */
   progress: z.string().optional(),
-  stuck: Stuck.optional(),
+  stuck: StuckReason.optional(),
 });
 export type Restart = z.infer<typeof Restart>;
 
-const ServiceNote = z.object({
+const ServiceRecord = z.object({
   /** Absent until a host changes. */
   restart: Restart.optional(),
   /**
@@ -53,7 +53,7 @@ const ServiceNote = z.object({
    */
   earlier: z.array(Restart).optional(),
   /** The problems that would hinder the next restart. Absent until the service has been checked. */
-  findings: z.array(Obstacle).optional(),
+  findings: z.array(FailoverBlocker).optional(),
   /**
    * The creation time of each deployment as first observed, keyed by id. A rollback may give an old deployment a new
    * date.
@@ -64,7 +64,7 @@ const ServiceNote = z.object({
   /** A human-readable description of where the task definition contains a cache host other than the published one. */
   otherHost: z.string().optional(),
 });
-export type ServiceNote = z.infer<typeof ServiceNote>;
+export type ServiceRecord = z.infer<typeof ServiceRecord>;
 
 /** A host that this Region publishes. Both times come from Parameter Store. */
 const Host = z.object({
@@ -88,7 +88,7 @@ const Host = z.object({
 });
 export type Host = z.infer<typeof Host>;
 
-export const RestartNote = z.object({
+export const RestartRecord = z.object({
   /**
    * Changes each time that the setting is enabled. Hosts recorded under an earlier installation do not prove a change.
    */
@@ -98,16 +98,16 @@ export const RestartNote = z.object({
   /** Keyed by datastore or cache. */
   hosts: z.record(z.string(), Host),
   /** Keyed by `serviceName`. */
-  services: z.record(z.string(), ServiceNote),
+  services: z.record(z.string(), ServiceRecord),
   /**
    * The datastores and caches with a pending notification: their host has changed, and operators have not yet been told
    * that their services picked it up.
    */
   untold: z.array(z.string()),
   /** The active alerts, keyed by datastore or cache. */
-  standing: z.record(z.string(), z.array(Standing)),
+  standing: z.record(z.string(), z.array(ActiveAlert)),
 });
-export type RestartNote = z.infer<typeof RestartNote>;
+export type RestartRecord = z.infer<typeof RestartRecord>;
 
 /** The journal key of the restart record. No datastore can have this name. */
 export const restartKey = { datastore: '_services', item: 'restarts' } as const;
@@ -116,4 +116,4 @@ export const restartKey = { datastore: '_services', item: 'restarts' } as const;
  * The payload with which a game day requests the record from `Restart`. The response is `{ note }`, and nothing is
  * changed.
  */
-export const noteRequest = { about: 'restarts' } as const;
+export const restartRecordRequest = { about: 'restarts' } as const;

@@ -22,7 +22,7 @@ export const RestoreFinding = z.object({
 export type RestoreFinding = z.infer<typeof RestoreFinding>;
 
 /** The cluster that clients use, as ElastiCache describes it. A member is absent if it could not be read. */
-const Present = z
+const CurrentCluster = z
   .object({
     runs: Engine,
     nodeType: z.string(),
@@ -34,7 +34,7 @@ const Present = z
     limits: Limits,
   })
   .partial();
-export type Present = z.infer<typeof Present>;
+export type CurrentCluster = z.infer<typeof CurrentCluster>;
 
 /** The latest check of the prerequisites for a restore. */
 export const RestoreCheck = z.object({
@@ -46,12 +46,12 @@ export const RestoreCheck = z.object({
    * Stored for a restore after the cache's Region goes down. A value that cannot be parsed must not invalidate the
    * findings.
    */
-  present: Present.extend({ seenAt: Instant }).optional().catch(undefined),
+  present: CurrentCluster.extend({ seenAt: Instant }).optional().catch(undefined),
 });
 export type RestoreCheck = z.infer<typeof RestoreCheck>;
 
 /** The measurements from a restore test. */
-export const Measured = z.object({
+export const TestMeasurements = z.object({
   /**
    * The time from the start of the run until every shard accepted a write. A real restore also includes warm-up and
    * DNS.
@@ -62,14 +62,14 @@ export const Measured = z.object({
   /** False if the cluster contained no application keys, for example because they had all expired. */
   isDataProven: z.boolean(),
 });
-export type Measured = z.infer<typeof Measured>;
+export type TestMeasurements = z.infer<typeof TestMeasurements>;
 
-const EndedTest = z.object({ at: Instant, execution: z.string() });
+const FinishedTest = z.object({ at: Instant, execution: z.string() });
 
 /** The latest test that passed, and the latest test that failed. */
 export const LastTests = z.object({
-  passed: EndedTest.extend({ ...Measured.shape, settings: z.string() }).optional(),
+  passed: FinishedTest.extend({ ...TestMeasurements.shape, settings: z.string() }).optional(),
   /** Absent once a later test has passed. */
-  failed: EndedTest.extend({ reason: z.string() }).optional(),
+  failed: FinishedTest.extend({ reason: z.string() }).optional(),
 });
 export type LastTests = z.infer<typeof LastTests>;

@@ -6,7 +6,7 @@ import { Execution } from './execution.ts';
 import { KeptSettings, Manifest } from './manifest.ts';
 import { PublishedEndpoint } from './published-endpoint.ts';
 import { Instant, Region } from './region.ts';
-import { LastTests, Measured, RestoreFinding } from './restore-checks.ts';
+import { LastTests, RestoreFinding, TestMeasurements } from './restore-checks.ts';
 import { CaughtError } from './run-state.ts';
 
 /** The request that starts a restore. */
@@ -41,7 +41,7 @@ export const RestoreRequest = z.strictObject({
 export type RestoreRequest = z.infer<typeof RestoreRequest>;
 
 /** The request members that a page includes when it suggests running the request again. */
-export const Asked = z.object(
+export const RestoreOptions = z.object(
   RestoreRequest.pick({
     backup: true,
     empty: true,
@@ -58,7 +58,7 @@ export const Asked = z.object(
  * The cluster that clients are pointed to, and the reason why it does not accept writes. The conditions are described
  * in functions/backups/README.md.
  */
-export const InUse = z.strictObject({
+export const ClusterInUse = z.strictObject({
   region: Region,
   /** Only set in a Region with a spare, and only if a parameter points to the cluster. */
   id: z.string().optional(),
@@ -67,10 +67,10 @@ export const InUse = z.strictObject({
   /** The error code with which the cluster rejects writes. */
   refusal: z.string().optional(),
 });
-export type InUse = z.infer<typeof InUse>;
+export type ClusterInUse = z.infer<typeof ClusterInUse>;
 
 /** The request to ElastiCache to create a cluster. */
-export const ClusterOrder = z.strictObject({
+export const CreateClusterRequest = z.strictObject({
   replicationGroupId: z.string(),
   cache: CacheName,
   backup: z.string(),
@@ -94,10 +94,10 @@ export const ClusterOrder = z.strictObject({
   /** The name of the execution, if the cluster is only for a test. */
   testedBy: z.string().optional(),
 });
-export type ClusterOrder = z.infer<typeof ClusterOrder>;
+export type CreateClusterRequest = z.infer<typeof CreateClusterRequest>;
 
 /** Output of `OpenRestore`. */
-export const Restoration = RestoreRequest.extend({
+export const OpenedRestore = RestoreRequest.extend({
   region: Region,
   execution: Execution,
   openedAt: Instant,
@@ -124,7 +124,7 @@ export const Restoration = RestoreRequest.extend({
   /** The Region that currently serves clients, if any. */
   servedBy: Region.optional(),
   /** As of the start of the run. Absent for a copy of a datastore. */
-  inUse: InUse.optional(),
+  inUse: ClusterInUse.optional(),
   /**
    * The outage's first failed health check, if this Region has recorded one. It is copied here because the journal soon
    * discards it.
@@ -136,11 +136,11 @@ export const Restoration = RestoreRequest.extend({
   manifest: Manifest.optional(),
   /** With `existing`: the cluster was created empty, and clients have not used it before. */
   isFirstUseOfEmpty: z.boolean().optional(),
-  order: ClusterOrder.optional(),
+  order: CreateClusterRequest.optional(),
   /** The function that warms up the cache before clients are moved to it. */
   warmUp: z.string().optional(),
 });
-export type Restoration = z.infer<typeof Restoration>;
+export type OpenedRestore = z.infer<typeof OpenedRestore>;
 
 /** Output of `CreateCluster` and `CheckCluster`. */
 export const ClusterCheck = z.strictObject({
@@ -157,15 +157,15 @@ export const ClusterCheck = z.strictObject({
   /** For a test of a cache kind that needs proof of restore: notes for operators about what AWS has reported so far. */
   seen: z.array(z.string()).optional(),
   /** Set when a test has passed. */
-  measured: Measured.optional(),
+  measured: TestMeasurements.optional(),
   /** Set when a test ends without a result because it must make way for another run. */
   hasYielded: z.boolean().optional(),
 });
 export type ClusterCheck = z.infer<typeof ClusterCheck>;
 
 /** Output of `WarmUp`. */
-export const WarmedUp = z.strictObject({ isOver: z.boolean(), since: Instant });
-export type WarmedUp = z.infer<typeof WarmedUp>;
+export const WarmUpResult = z.strictObject({ isOver: z.boolean(), since: Instant });
+export type WarmUpResult = z.infer<typeof WarmUpResult>;
 
 /**
  * Output of `PublishCache`. `held` is set if the home Region is serving clients, in which case an operator must decide.
@@ -184,11 +184,11 @@ export const CachePublished = z.strictObject({
 export type CachePublished = z.infer<typeof CachePublished>;
 
 export const RestoreState = z.object({
-  restore: Restoration,
+  restore: OpenedRestore,
   /** The output of `CreateCluster`, which is kept separately because each check overwrites `cluster`. */
   created: ClusterCheck.optional(),
   cluster: ClusterCheck.optional(),
-  warm: WarmedUp.optional(),
+  warm: WarmUpResult.optional(),
   published: CachePublished.optional(),
   error: CaughtError.optional(),
 });
@@ -200,7 +200,7 @@ export type RestoreInput = z.infer<typeof RestoreInput>;
 export const CloseRestoreInput = z.strictObject({
   state: RestoreState.partial({ restore: true }).extend({
     cache: z.string().optional(),
-    ...Asked.shape,
+    ...RestoreOptions.shape,
     dryRun: RestoreRequest.shape.dryRun,
   }),
   execution: z.string(),
@@ -213,7 +213,7 @@ export const RestoreReport = z.strictObject({
   summary: z.string().optional(),
   cache: CacheName,
   /** The request options other than the cache. A dry run's page suggests the same request without `dryRun`. */
-  asked: Asked.optional(),
+  asked: RestoreOptions.optional(),
   /** Only a test can end as `passed` or `yielded`. */
   outcome: z.enum(['restored', 'published', 'held', 'planned', 'failed', 'passed', 'yielded']),
   reason: z.string(),
@@ -230,7 +230,7 @@ export const RestoreReport = z.strictObject({
   /** The Region that was serving clients when the run started, if any. */
   servedBy: Region.optional(),
   /** As of the start of the run. Absent for a copy of a datastore. */
-  inUse: InUse.optional(),
+  inUse: ClusterInUse.optional(),
   /** Set if the DNS record did not point DNS clients to the cluster in use. */
   dns: DnsClients.optional(),
   obstacles: z.array(z.string()),
@@ -247,7 +247,7 @@ export const RestoreReport = z.strictObject({
   notes: z.array(z.string()),
   /** The findings of a dry run. Those that would make the restore fail are also listed as blockers in `obstacles`. */
   findings: z.array(RestoreFinding).optional(),
-  measured: Measured.optional(),
+  measured: TestMeasurements.optional(),
   degraded: z.array(z.string()),
   openedAt: Instant,
   closedAt: Instant,

@@ -1,9 +1,9 @@
 import * as z from 'zod';
 import {
   Assessment,
+  BranchFailure,
   DnsUpdated,
   ExecutionContext,
-  Failed,
   ParametersPublished,
   Promotion,
   PromotionCheck,
@@ -37,15 +37,19 @@ export const RunState = z.object({
   check: PromotionCheck.optional(),
   /** The results of the `Publish` branches: the two results in `publication`, and the latest check. */
   branches: z.tuple([z.unknown(), z.unknown(), PromotionCheck]).optional(),
-  publication: z.tuple([z.union([ParametersPublished, Failed]), z.union([DnsUpdated, Failed])]).optional(),
+  publication: z
+    .tuple([z.union([ParametersPublished, BranchFailure]), z.union([DnsUpdated, BranchFailure])])
+    .optional(),
   verification: Verification.optional(),
   error: CaughtError.optional(),
 });
 export type RunState = z.infer<typeof RunState>;
 
 /** Returns the latest result of `CheckPromotion`. A switchover keeps checking while it publishes. */
-export const lastCheckOf = ({ check, branches }: Pick<RunState, 'check' | 'branches'>): PromotionCheck | undefined =>
-  branches?.[2] ?? check;
+export const getLastPromotionCheck = ({
+  check,
+  branches,
+}: Pick<RunState, 'check' | 'branches'>): PromotionCheck | undefined => branches?.[2] ?? check;
 
 /**
  * The number of times that the execution has been redriven. A step makes no changes if its run was opened before the

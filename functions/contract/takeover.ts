@@ -1,6 +1,6 @@
 import { partitionOf } from './aws-regions.ts';
 import type { Dns, Takeover } from './cache-access.ts';
-import { listed, type Problem, shown } from './config-problem.ts';
+import { type ConfigProblem, formatConfigValue, listOrNone } from './config-problem.ts';
 import { names } from './names.ts';
 
 /**
@@ -15,19 +15,19 @@ interface Cache {
 }
 type Caches = readonly (readonly [name: string, cache: Cache])[];
 
-export const takeoverOf = ({ dns }: Pick<Cache, 'dns'>): Takeover | undefined =>
+export const getTakeover = ({ dns }: Pick<Cache, 'dns'>): Takeover | undefined =>
   dns === 'none' ? undefined : dns.takeover;
 
 /** Returns a datastore's takeover settings if `region` is its takeover Region. */
-export const takeoverIn = (datastore: Pick<Cache, 'dns'>, region: string): Takeover | undefined => {
-  const takeover = takeoverOf(datastore);
+export const getTakeoverForRegion = (datastore: Pick<Cache, 'dns'>, region: string): Takeover | undefined => {
+  const takeover = getTakeover(datastore);
   return takeover?.region === region ? takeover : undefined;
 };
 
 /** Finds all problems with `dns.takeover` in a configuration. */
-export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Problem[] => [
+export const checkTakeovers = (datastores: Caches, backups: Caches): readonly ConfigProblem[] => [
   ...datastores.flatMap(([name, datastore]) => {
-    const takeover = takeoverOf(datastore);
+    const takeover = getTakeover(datastore);
     if (!takeover) return [];
     const others = [...datastores, ...backups].filter(([other]) => other !== name);
     const expectations = {
@@ -38,11 +38,11 @@ export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Pr
     return (['name', 'region', 'endpoint'] as const).flatMap((member) => {
       const expected = expectations[member];
       const path = ['datastores', name, 'dns', 'takeover', member];
-      return expected === undefined ? [] : [{ path, expected, got: shown(takeover[member]) }];
+      return expected === undefined ? [] : [{ path, expected, got: formatConfigValue(takeover[member]) }];
     });
   }),
   ...backups
-    .filter(([, cache]) => takeoverOf(cache))
+    .filter(([, cache]) => getTakeover(cache))
     .map(([name]) => ({
       path: ['backups', name, 'dns', 'takeover'],
       expected: 'none, because the endpoint of a restored cluster is not known in advance',
@@ -68,8 +68,8 @@ const expectedName = (
 };
 
 const expectedRegion = ({ region }: Takeover, { replicationGroups }: Cache): string | undefined => {
-  const refuges = Object.keys(replicationGroups).filter((member) => member !== route53Region);
-  if (!refuges.includes(region)) return `a member Region other than ${route53Region} (${listed(refuges)})`;
+  const candidates = Object.keys(replicationGroups).filter((member) => member !== route53Region);
+  if (!candidates.includes(region)) return `a member Region other than ${route53Region} (${listOrNone(candidates)})`;
   // In other partitions, the health checkers' addresses and the control plane's location are different.
   return (partitionOf(region) ?? 'aws') === 'aws' ? undefined : 'a Region in the aws partition';
 };
@@ -82,9 +82,9 @@ const expectedEndpoint = ({ region, endpoint }: Takeover, { replicationGroups }:
   const id = replicationGroups[region];
   const labels = endpoint.split('.').slice(0, 2);
   const isReader = labels[0] === `${id}-ro` || (labels[0] === 'replica' && id !== 'replica');
-  const isOfOther =
+  const isOtherCluster =
     id !== undefined && !labels.includes(id) && Object.values(replicationGroups).some((each) => labels.includes(each));
-  return endpoint.endsWith('.cache.amazonaws.com') && !isReader && !isOfOther
+  return endpoint.endsWith('.cache.amazonaws.com') && !isReader && !isOtherCluster
     ? undefined
     : `the primary endpoint of the cluster in ${region}, or its configuration endpoint in cluster mode`;
 };

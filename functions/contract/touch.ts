@@ -115,16 +115,16 @@ export type ShardReading = z.infer<typeof ShardReading>;
  * The result of resolving a name from inside this network, where private hosted zones apply. `absent` is a definite
  * answer that the record does not exist.
  */
-export const Resolved = z.strictObject({
+export const DnsLookup = z.strictObject({
   name: z.string(),
   outcome: z.enum(['found', 'absent', 'unknown']),
   cname: z.string().optional(),
   txt: z.array(z.string()),
 });
-export type Resolved = z.infer<typeof Resolved>;
+export type DnsLookup = z.infer<typeof DnsLookup>;
 
 /** The response from `TouchCache`. */
-export const TouchAnswer = z.strictObject({
+export const TouchResponse = z.strictObject({
   /** The time at which the reads finished, as a Unix timestamp in milliseconds on the function's clock. */
   seenAt: z.number(),
   local: z
@@ -158,7 +158,7 @@ export const TouchAnswer = z.strictObject({
     })
     .optional(),
   control: z.strictObject({ reach: Reach }).optional(),
-  names: z.array(Resolved).optional(),
+  names: z.array(DnsLookup).optional(),
   /**
    * The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. Every release
    * accepts that request, and the releases that would reject this member never send it to another Region.
@@ -167,7 +167,7 @@ export const TouchAnswer = z.strictObject({
   /** Only present in the response to `sparesRequest`. */
   spares: z.array(Cluster).optional(),
 });
-export type TouchAnswer = z.infer<typeof TouchAnswer>;
+export type TouchResponse = z.infer<typeof TouchResponse>;
 
 /** The result of a test write through a published endpoint. */
-export type TestWrite = NonNullable<TouchAnswer['remote']>;
+export type TestWrite = NonNullable<TouchResponse['remote']>;

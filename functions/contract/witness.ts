@@ -12,7 +12,7 @@ const ApiVerdict = z.enum(['alive', 'dark', 'unknown']);
 export const WitnessRequest = z.strictObject({ region: Region, replicationGroupId: z.string().min(1) });
 export type WitnessRequest = z.infer<typeof WitnessRequest>;
 
-export const WitnessAnswer = z.strictObject({
+export const WitnessResponse = z.strictObject({
   seenAt: z.number(),
   region: Region,
   api: ApiVerdict,
@@ -20,4 +20,4 @@ export const WitnessAnswer = z.strictObject({
   status: z.string().optional(),
   detail: z.string(),
 });
-export type WitnessAnswer = z.infer<typeof WitnessAnswer>;
+export type WitnessResponse = z.infer<typeof WitnessResponse>;

@@ -1,19 +1,19 @@
-import { Approval, type ApprovalRequest, type ApprovedAction, type Asked } from '../contract/approval.ts';
+import { Approval, type ApprovalRequest, type ApprovalTerms, type ApprovedAction } from '../contract/approval.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import { InvalidRequest, PlanChanged } from '../contract/errors.ts';
-import type { Decision, Evidence, Objection } from '../contract/evidence.ts';
+import type { Decision, Evidence, GuardViolation } from '../contract/evidence.ts';
 import type { Assessment, Run } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
-import { problems } from '../contract/problems.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import { guards } from '../contract/request.ts';
 import { nextEpoch } from '../shared/epoch.ts';
-import { inSeconds, timeOf } from '../shared/time.ts';
-import { notTwoPeople, principalOf, unnamed } from '../state/principal.ts';
+import { formatTime, formatUpperBound } from '../shared/time.ts';
+import { checkTwoPersonRule, namePlaceholder, parsePrincipal } from '../state/principal.ts';
 import { reportedLoss } from './data-loss.ts';
 import { dataLosingGuards } from './guards.ts';
 
 /** Lists what an approver is asked to accept: every blocking guard, and every waiver that may lose data. */
-export const askedAbout = (decision: Decision): readonly Objection[] => [
+export const listGuardsToApprove = (decision: Decision): readonly GuardViolation[] => [
   ...decision.objections,
   ...decision.waived.filter(({ guard }) => dataLosingGuards.includes(guard)),
 ];
@@ -22,17 +22,17 @@ export const askedAbout = (decision: Decision): readonly Objection[] => [
  * Builds the approval terms for promoting this Region from one assessment: the next epoch, the guards to waive and the
  * loss bound.
  */
-export const promotionProposed = (
+export const proposePromotion = (
   datastore: string,
   { decision, evidence }: Pick<Assessment, 'decision' | 'evidence'>,
-): Asked => {
-  const against = new Set(askedAbout(decision).map(({ guard }) => guard));
+): ApprovalTerms => {
+  const blocking = new Set(listGuardsToApprove(decision).map(({ guard }) => guard));
   return {
     action: 'promote',
     datastore,
     target: evidence.here,
     epoch: proposedEpoch(evidence).counter,
-    waives: guards.filter((guard) => against.has(guard)),
+    waives: guards.filter((guard) => blocking.has(guard)),
     lossBoundMs: reportedLoss(evidence) ?? 'unknown',
   };
 };
@@ -41,10 +41,10 @@ export const promotionProposed = (
  * Builds the approval terms for separating this Region, under the epoch of the promotion that did not restore writes.
  * No guard is waived, so `findSeparationBlocker` can still stop the call.
  */
-export const separationProposed = (
+export const proposeSeparation = (
   datastore: string,
   { epoch, evidence }: { epoch: Epoch; evidence: Evidence },
-): Asked => ({
+): ApprovalTerms => ({
   action: 'separate',
   datastore,
   target: evidence.here,
@@ -58,12 +58,12 @@ export const separationProposed = (
  * margin is needed because each assessment measures a slightly different loss. If the old primary may accept writes
  * until it is demoted, the loss is `unknown`, and the approver is told so.
  */
-export const withLossMargin = (proposed: Asked, { lossLimit }: Pick<Policy, 'lossLimit'>): Asked =>
+export const withLossMargin = (proposed: ApprovalTerms, { lossLimit }: Pick<Policy, 'lossLimit'>): ApprovalTerms =>
   proposed.lossBoundMs === 'unknown' ? proposed : { ...proposed, lossBoundMs: proposed.lossBoundMs + lossLimit * 1000 };
 
 /** Builds the approval request that is stored in the journal. */
-export const requestOf = (
-  asked: Asked,
+export const buildApprovalRequest = (
+  asked: ApprovalTerms,
   { owner, now, seconds }: { owner: string; now: Date; seconds: number },
 ): ApprovalRequest => ({
   owner,
@@ -81,7 +81,7 @@ export const requestOf = (
 export const needsSecondPerson = (
   { trigger, requestedBy }: Pick<Run, 'trigger' | 'requestedBy'>,
   action: ApprovedAction,
-): boolean => trigger === 'manual' && (action === 'promote' || !('problem' in principalOf(requestedBy)));
+): boolean => trigger === 'manual' && (action === 'promote' || !('problem' in parsePrincipal(requestedBy)));
 
 /**
  * Returns the lowest epoch that the promotion can take. An approval is bound to this epoch because it does not depend
@@ -90,12 +90,12 @@ export const needsSecondPerson = (
 const proposedEpoch = ({ proposedEpoch, highestEpoch, here }: Evidence): Epoch =>
   proposedEpoch ?? nextEpoch(highestEpoch, here);
 
-interface Occasion {
+interface ApprovalContext {
   readonly run: Run;
   /** The request as currently stored in the journal. */
   readonly request: ApprovalRequest | undefined;
   /** The change that is about to be made, according to the final assessment. */
-  readonly doing: Asked;
+  readonly doing: ApprovalTerms;
   readonly now: Date;
 }
 
@@ -104,22 +104,22 @@ interface Occasion {
  * to this run, be open and unexpired, and cover exactly the change that is about to be made. Throws `InvalidRequest` if
  * the answer is invalid, or `PlanChanged` if the situation has changed. In both cases, nothing has been changed yet.
  */
-export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasion): ApprovalRequest => {
-  const who = needsSecondPerson(run, doing.action)
-    ? notTwoPeople(run.requestedBy, answer.approvedBy)
-    : whyUnnamed(answer);
-  if (who) throw new InvalidRequest(`approval: ${who}`);
+export const validateApproval = (answer: Approval, { run, request, doing, now }: ApprovalContext): ApprovalRequest => {
+  const approverProblem = needsSecondPerson(run, doing.action)
+    ? checkTwoPersonRule(run.requestedBy, answer.approvedBy)
+    : checkApproverName(answer);
+  if (approverProblem) throw new InvalidRequest(`approval: ${approverProblem}`);
   if (request?.owner !== run.execution.id || request.declinedAt)
     throw new PlanChanged('this run no longer has an open approval request');
   if (request.usedAt)
-    throw new PlanChanged(`the approval was already used at ${timeOf(request.usedAt)} and is only valid once`);
-  const wrong = difference(answer, request.asked);
-  if (wrong)
-    throw new InvalidRequest(`approval: ${wrong}; send the JSON from the page unchanged, except for your name`);
+    throw new PlanChanged(`the approval was already used at ${formatTime(request.usedAt)} and is only valid once`);
+  const mismatch = describeMismatch(answer, request.asked);
+  if (mismatch)
+    throw new InvalidRequest(`approval: ${mismatch}; send the JSON from the page unchanged, except for your name`);
   if (now.getTime() > Date.parse(request.expiresAt))
-    throw new PlanChanged(`the approval expired at ${timeOf(request.expiresAt)}`);
-  const moved = whyOutdated(request.asked, doing);
-  if (moved) throw new PlanChanged(moved);
+    throw new PlanChanged(`the approval expired at ${formatTime(request.expiresAt)}`);
+  const outdatedReason = checkStillCurrent(request.asked, doing);
+  if (outdatedReason) throw new PlanChanged(outdatedReason);
   return request;
 };
 
@@ -127,33 +127,33 @@ export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasi
  * A promotion may be approved with the placeholder instead of a name, because clients are waiting. A separation cannot
  * be undone, so its approval requires a real name.
  */
-const whyUnnamed = ({ action, approvedBy }: Approval): string | undefined => {
-  if (action === 'promote' && approvedBy === unnamed) return undefined;
-  const person = principalOf(approvedBy);
+const checkApproverName = ({ action, approvedBy }: Approval): string | undefined => {
+  if (action === 'promote' && approvedBy === namePlaceholder) return undefined;
+  const person = parsePrincipal(approvedBy);
   return 'problem' in person ? `approvedBy: ${person.problem}` : undefined;
 };
 
 const members = ['action', 'datastore', 'target', 'epoch', 'lossBoundMs'] as const;
 
 /** Describes the first field in which the answer differs from the request. */
-const difference = (answer: Asked, asked: Asked): string | undefined => {
+const describeMismatch = (answer: ApprovalTerms, asked: ApprovalTerms): string | undefined => {
   const other = members.find((member) => answer[member] !== asked[member]);
   if (other) return `${other}: ${answer[other]} was approved, but ${asked[other]} was requested`;
   if (sameGuards(answer, asked)) return undefined;
   return `waives: [${answer.waives.join(', ')}] was approved, but [${asked.waives.join(', ')}] was requested`;
 };
 
-const sameGuards = (a: Pick<Asked, 'waives'>, b: Pick<Asked, 'waives'>): boolean =>
+const sameGuards = (a: Pick<ApprovalTerms, 'waives'>, b: Pick<ApprovalTerms, 'waives'>): boolean =>
   guards.every((guard) => a.waives.includes(guard) === b.waives.includes(guard));
 
-const whyOutdated = (asked: Asked, doing: Asked): string | undefined => {
+const checkStillCurrent = (asked: ApprovalTerms, doing: ApprovalTerms): string | undefined => {
   if (asked.action !== doing.action || asked.target !== doing.target || asked.datastore !== doing.datastore)
     return `the approval is to ${asked.action} ${asked.target}, not to ${doing.action} ${doing.target}`;
   if (asked.epoch !== doing.epoch) return 'the highest known epoch has changed since the approval was requested';
   if (asked.lossBoundMs === 'unknown') return undefined;
   if (doing.lossBoundMs !== 'unknown' && doing.lossBoundMs <= asked.lossBoundMs) return undefined;
-  const now = doing.lossBoundMs === 'unknown' ? 'unknown' : inSeconds(doing.lossBoundMs);
-  return `the approval allows a loss of at most ${inSeconds(asked.lossBoundMs)}, but the possible loss is now ${now}`;
+  const now = doing.lossBoundMs === 'unknown' ? 'unknown' : formatUpperBound(doing.lossBoundMs);
+  return `the approval allows a loss of at most ${formatUpperBound(asked.lossBoundMs)}, but the possible loss is now ${now}`;
 };
 
 /** Whether an approval request can still be answered. */
@@ -164,7 +164,7 @@ export const isOpenRequest = (request: ApprovalRequest | undefined, now: number)
  * Whether a separation request is open. While it is, no other automatic run may promote, because that would repeat the
  * promotion that just failed and invalidate the approval.
  */
-export const isSeparationAsked = (request: ApprovalRequest | undefined, now: Date): boolean =>
+export const isSeparationRequested = (request: ApprovalRequest | undefined, now: Date): boolean =>
   isOpenRequest(request, now.getTime()) && request.asked.action === 'separate';
 
 /** Whether a separation was declined so recently that approval should not be requested again yet. */
@@ -180,11 +180,11 @@ export const wasSeparationDeclined = (
  * Turns `ask` into `hold` if the same request was declined recently. Approval is requested again after the approval
  * timeout, in a new outage, or as soon as the set of blocking guards changes. A manual run always requests approval.
  */
-export const afterDecline = (
+export const applyRecentDecline = (
   decision: Decision,
   before: {
     request: ApprovalRequest | undefined;
-    asks: Asked;
+    asks: ApprovalTerms;
     trigger: Run['trigger'];
     badSince?: number | undefined;
     seconds: number;
@@ -194,14 +194,14 @@ export const afterDecline = (
   const { request, asks, trigger, badSince = 0, seconds, now } = before;
   if (decision.action !== 'ask' || trigger === 'manual' || !request?.declinedAt) return decision;
   if (badSince > Date.parse(request.askedAt)) return decision;
-  const again = new Date(Date.parse(request.declinedAt) + seconds * 1000);
-  const sameQuestion = asks.action === request.asked.action && sameGuards(asks, request.asked);
-  if (now.getTime() >= again.getTime() || !sameQuestion) return decision;
-  const until = `Approval will be requested again after ${timeOf(again.getTime())}, or sooner if the evidence changes`;
+  const nextRequestAt = new Date(Date.parse(request.declinedAt) + seconds * 1000);
+  const isSameRequest = asks.action === request.asked.action && sameGuards(asks, request.asked);
+  if (now.getTime() >= nextRequestAt.getTime() || !isSameRequest) return decision;
+  const until = `Approval will be requested again after ${formatTime(nextRequestAt.getTime())}, or sooner if the evidence changes`;
   return {
     ...decision,
     action: 'hold',
-    reason: `the failover was declined at ${timeOf(request.declinedAt)}. ${until}`,
+    reason: `the failover was declined at ${formatTime(request.declinedAt)}. ${until}`,
   };
 };
 
@@ -212,5 +212,5 @@ export const afterDecline = (
 export const parseApproval = (answer: unknown): Approval => {
   const parsed = Approval.safeParse(answer);
   if (parsed.success) return parsed.data;
-  throw new InvalidRequest(`approval: ${problems(parsed.error, 'the task output')}`);
+  throw new InvalidRequest(`approval: ${formatZodIssues(parsed.error, 'the task output')}`);
 };

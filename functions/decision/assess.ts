@@ -1,22 +1,22 @@
-import type { Evidence, Move } from '../contract/evidence.ts';
+import type { Evidence, SwitchoverEvidence } from '../contract/evidence.ts';
 import type { Run } from '../contract/execution.ts';
 import type { Region } from '../contract/region.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { epochAbove, timeOfMove } from '../shared/epoch.ts';
+import { epochAbove, epochTime } from '../shared/epoch.ts';
 import { assessAcknowledgement } from '../state/acknowledgement.ts';
 import { epochToOutrank, highestReadEpoch, journaledEpoch, unjournaledEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished, newestPromotion, rivals } from '../state/published-parameter.ts';
-import { assessRoles, isLeaving, separatedRegion, standsAlone } from '../state/roles.ts';
-import { successorOf } from '../state/successor.ts';
-import { assessCandidate, preferredTarget, whyUnable } from './candidate.ts';
+import { highestPublished, latestPromotionTime, otherMemberRegions } from '../state/published-parameter.ts';
+import { assessRoles, isLeaving, isLocalStandalone, separatedRegion } from '../state/roles.ts';
+import { findSuccessor } from '../state/successor.ts';
+import { assessCandidate, findIneligibilityReason, preferredTarget } from './candidate.ts';
 import { assessClientAlarms } from './client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite, isUnconfirmable } from './confirmations.ts';
-import { badSinceOf, hasUnwritableShard } from './probe-history.ts';
-import { isCallOpen, isSeparating, newestIntent } from './promoted.ts';
+import { computeBadSince, hasUnwritableShard } from './probe-history.ts';
+import { isCallOpen, isSeparating, latestIntent } from './promoted.ts';
 import {
+  assessFullResync,
   assessReplication,
-  copyArriving,
   discountLocalWrites,
   hasWritableNode,
   isEveryShardWritable,
@@ -25,7 +25,7 @@ import {
 /** The context of an assessment: the trigger, the waived guards and the expected primary. */
 export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrimary'> & {
   /** For a switchover: the result of the fence trial, and whether DNS clients could follow. */
-  readonly trial?: Omit<Move, 'dark'> | undefined;
+  readonly trial?: Omit<SwitchoverEvidence, 'dark'> | undefined;
   /** The time at which this run first observed the datastore being modified. */
   readonly changeSince?: number | undefined;
   /** The start of this run's series of bad checks, according to its previous assessment. */
@@ -40,15 +40,15 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
   const change = changeInProgress(observation, roles.primary);
   const preferred = preferredTarget(observation);
   const lastPromotedAt = lastPromotion(observation);
-  const preferredUnable = preferred && preferred !== here ? whyUnable(observation, preferred) : undefined;
+  const preferredUnable = preferred && preferred !== here ? findIneligibilityReason(observation, preferred) : undefined;
   const unjournaled = unjournaledEpoch(observation);
   const separated = separatedRegion(observation);
   const highest = highestReadEpoch(observation);
   const acknowledgement = assessAcknowledgement(observation);
-  const proposed = epochAbove(epochToOutrank(observation), here, rivals(observation));
+  const proposed = epochAbove(epochToOutrank(observation), here, otherMemberRegions(observation));
   const outage = assessOutage(observation, { roles, before: context.badSince });
-  const successor = [roles.primary, parameter?.primaryRegion].includes(here) ? successorOf(observation) : undefined;
-  const call = roles.here === 'SECONDARY' ? openCall(observation) : undefined;
+  const successor = [roles.primary, parameter?.primaryRegion].includes(here) ? findSuccessor(observation) : undefined;
+  const call = roles.here === 'SECONDARY' ? findOpenPromotion(observation) : undefined;
   return {
     readFrom: observation.readFrom,
     readAt,
@@ -74,7 +74,7 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
     ...(successor && { successor }),
     ...(lastPromotedAt !== undefined && { lastPromotedAt }),
     ...(acknowledgement && { acknowledgement }),
-    ...(context.trigger === 'planned' && { move: { dark: darkMembers(observation), ...context.trial } }),
+    ...(context.trigger === 'planned' && { move: { dark: listUnreachableMembers(observation), ...context.trial } }),
     ...(highest && { highestEpoch: highest }),
     ...(proposed && { proposedEpoch: proposed }),
   };
@@ -86,10 +86,10 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
  * towards a cooldown (N8).
  */
 const lastPromotion = (observation: Observation): number | undefined => {
-  if (highestPublished(observation)) return newestPromotion(observation);
+  if (highestPublished(observation)) return latestPromotionTime(observation);
   const epoch = journaledEpoch(observation);
   // A time in the future comes from a bogus epoch, and would make the cooldown last forever.
-  return epoch && timeOfMove(epoch) <= observation.readAt ? timeOfMove(epoch) : undefined;
+  return epoch && epochTime(epoch) <= observation.readAt ? epochTime(epoch) : undefined;
 };
 
 /**
@@ -97,9 +97,11 @@ const lastPromotion = (observation: Observation): number | undefined => {
  * the call, that change is not the promotion, unless the local cache has been promoted. `Reconcile` closes a call that
  * had no effect.
  */
-const openCall = (observation: Observation): { readonly calledAt: number; readonly needsNoCall?: true } | undefined => {
+const findOpenPromotion = (
+  observation: Observation,
+): { readonly calledAt: number; readonly needsNoCall?: true } | undefined => {
   const { incident, memory, readAt } = observation;
-  const intent = newestIntent(incident);
+  const intent = latestIntent(incident);
   if (!isCallOpen(intent)) return undefined;
   const calledAt = Date.parse(intent.calledAt);
   if (isEveryShardWritable(observation) || isSeparating(intent, readAt)) return { calledAt, needsNoCall: true };
@@ -124,7 +126,7 @@ const assessOutage = (
   // an outage while clients are failing. However, the loss is then unbounded, and only an operator may decide.
   const isDisputed =
     write?.wrote && write.delegatedTo !== undefined && clients.verdict === 'down' && data.verdict === 'stopped';
-  const badSince = isDisputed ? data.lastMovedAt : badSinceOf(observation, before);
+  const badSince = isDisputed ? data.lastMovedAt : computeBadSince(observation, before);
   return {
     dataArriving: data,
     ...(badSince !== undefined && { badSince }),
@@ -139,7 +141,7 @@ const assessOutage = (
  * Lists the member Regions whose API is not responding. A Region that was removed from the Global Datastore, and is no
  * longer reported as a member anywhere, does not count, because its API will never return the group again.
  */
-export const darkMembers = ({ groups }: Observation): Region[] => {
+export const listUnreachableMembers = ({ groups }: Observation): Region[] => {
   const views = [...groups.values()].flatMap((result) => valueIfAnswered(result) ?? []);
   const isMember = (region: Region): boolean =>
     views.length === 0 || views.some(({ members }) => members.some((member) => member.region === region));
@@ -147,17 +149,17 @@ export const darkMembers = ({ groups }: Observation): Region[] => {
 };
 
 const dataArriving = (observation: Observation, roles: Evidence['roles']): Evidence['dataArriving'] => {
-  if (standsAlone(observation)) return nothingArrives(observation.here);
+  if (isLocalStandalone(observation)) return standaloneVerdict(observation.here);
   const data = assessReplication(observation);
-  const isOwn = roles.here !== 'PRIMARY' && hasWritableNode(observation);
-  return copyArriving(observation) ?? (isOwn ? discountLocalWrites(data, observation.here) : data);
+  const mayBeLocalWrites = roles.here !== 'PRIMARY' && hasWritableNode(observation);
+  return assessFullResync(observation) ?? (mayBeLocalWrites ? discountLocalWrites(data, observation.here) : data);
 };
 
 /**
  * A cluster that has left its Global Datastore does not receive data from a primary. Any changes on it are its own
  * writes.
  */
-const nothingArrives = (here: Region): Evidence['dataArriving'] => ({
+const standaloneVerdict = (here: Region): Evidence['dataArriving'] => ({
   verdict: 'unknown',
   detail: `the cluster in ${here} does not belong to a Global Datastore`,
 });

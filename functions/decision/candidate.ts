@@ -1,11 +1,11 @@
 import type { Evidence, FaultCode } from '../contract/evidence.ts';
-import type { Inability, ReconcileMemory } from '../contract/journal.ts';
+import type { Ineligibility, ReconcileMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { describeLocalAuthFailure, localShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { localShards, ownLoginRefusal } from '../state/own-region.ts';
-import { memberIn } from '../state/roles.ts';
+import { findLocalMember } from '../state/roles.ts';
 import type { GroupView } from '../views.ts';
 import { lossBound, recoveryPoint, unwritableMs } from './loss-bound.ts';
 
@@ -40,23 +40,23 @@ interface Fault {
 const fault = (code: FaultCode, detail: string): Fault => ({ code, detail });
 
 /** A shard serves reads and writes in all of these states, even while a snapshot is being taken. */
-const working: readonly string[] = ['available', 'modifying', 'snapshotting'];
+const servingStatuses: readonly string[] = ['available', 'modifying', 'snapshotting'];
 
 const membershipFaults = (observation: Observation): Fault[] => {
   const { here, groups, member, datastore } = observation;
-  const inGroup = memberIn(valueIfAnswered(groups.get(here)), observation);
-  const own = valueIfAnswered(member);
+  const inGroup = findLocalMember(valueIfAnswered(groups.get(here)), observation);
+  const localMember = valueIfAnswered(member);
   if (!inGroup) return [fault('Membership', `${here} does not report itself as a member`)];
-  if (!own) return [fault('Unread', `the replication group in ${here} cannot be read`)];
+  if (!localMember) return [fault('Unread', `the replication group in ${here} cannot be read`)];
   const faults: string[] = [];
   if (inGroup.role !== 'SECONDARY') faults.push(`its role is ${inGroup.role}`);
   if (inGroup.status !== 'associated') faults.push(`its membership is ${inGroup.status}`);
-  if (own.globalReplicationGroupId !== datastore.globalReplicationGroupId)
-    faults.push(`it belongs to ${own.globalReplicationGroupId ?? 'no Global Datastore'}`);
-  const sick = own.shards.filter(({ status }) => !working.includes(status));
+  if (localMember.globalReplicationGroupId !== datastore.globalReplicationGroupId)
+    faults.push(`it belongs to ${localMember.globalReplicationGroupId ?? 'no Global Datastore'}`);
+  const unready = localMember.shards.filter(({ status }) => !servingStatuses.includes(status));
   return [
     ...faults.map((detail) => fault('Membership', detail)),
-    ...sick.map(({ id, status }) => fault('ShardNotReady', `shard ${id} is ${status}`)),
+    ...unready.map(({ id, status }) => fault('ShardNotReady', `shard ${id} is ${status}`)),
   ];
 };
 
@@ -65,8 +65,8 @@ const shardFaults = ({ member, touch }: Observation): Fault[] => {
   const shards = localShards(touch);
   if (valueIfAnswered(touch)?.local?.reach === 'unreachable')
     return [fault('CacheDown', 'its cache is not responding')];
-  const refusesUs = ownLoginRefusal(touch);
-  if (shards.length === 0) return [fault('Unread', `its cache ${refusesUs ?? 'could not be read'}`)];
+  const authFailure = describeLocalAuthFailure(touch);
+  if (shards.length === 0) return [fault('Unread', `its cache ${authFailure ?? 'could not be read'}`)];
   const faults = shards.flatMap(({ shard, refusal, copying }) => {
     // Until the copy is complete, the shard contains stale data.
     if (copying) return [fault('ShardNotReady', `shard ${shard} is receiving a full copy`)];
@@ -74,14 +74,14 @@ const shardFaults = ({ member, touch }: Observation): Fault[] => {
   });
   if (expected !== undefined && shards.length < expected)
     faults.push(fault('Unread', `${shards.length} of ${expected} shards responded`));
-  return [...faults, ...keyFaults(shards, refusesUs && `, because the cache ${refusesUs}`)];
+  return [...faults, ...keyFaults(shards, authFailure && `, because the cache ${authFailure}`)];
 };
 
 /**
  * Two keys on a shard are not client data: our heartbeat, and ElastiCache's timestamp unless it is confirmed absent. A
  * canary key is deleted as soon as it has been read.
  */
-const holdsNoData = ({ keys, lacksTimestamp }: ShardReading): boolean =>
+const hasNoClientData = ({ keys, lacksTimestamp }: ShardReading): boolean =>
   keys !== undefined && keys <= (lacksTimestamp ? 1 : 2);
 
 /** The shortest time between two `Probe` heartbeats. */
@@ -93,7 +93,7 @@ const minBeatMs = 5000;
  * heartbeat count has continued. A node that came back empty has no heartbeat, or a heartbeat count that restarted at
  * one. A key count that could not be read proves nothing.
  */
-export const lostKeys = (
+export const detectKeyLoss = (
   shards: readonly ShardReading[],
   { calledAt, now }: { readonly calledAt: string; readonly now: number },
 ): string | undefined => {
@@ -107,14 +107,14 @@ export const lostKeys = (
  * heartbeat, so a shard with no keys at all has lost its keys.
  */
 const keyFaults = (shards: readonly ShardReading[], because = ''): Fault[] => {
-  if (shards.every(holdsNoData)) return [fault('NoKeys', 'it contains no client keys')];
+  if (shards.every(hasNoClientData)) return [fault('NoKeys', 'it contains no client keys')];
   return shards.flatMap(({ shard, keys }) => {
     if (keys === undefined) return [fault('Unread', `the number of keys on shard ${shard} is unknown${because}`)];
     return keys === 0 ? [fault('NoKeys', `shard ${shard} contains no keys`)] : [];
   });
 };
 
-const memberOf = (view: GroupView | undefined, region: Region) =>
+const findMember = (view: GroupView | undefined, region: Region) =>
   view?.members.find((member) => member.region === region);
 
 /**
@@ -126,7 +126,7 @@ export const preferredTarget = ({
   datastore,
 }: Pick<Observation, 'groups' | 'datastore'>): Region | undefined => {
   const views = [...groups.values()].map((result) => valueIfAnswered(result));
-  return datastore.preference.find((region) => views.some((view) => memberOf(view, region)?.role === 'SECONDARY'));
+  return datastore.preference.find((region) => views.some((view) => findMember(view, region)?.role === 'SECONDARY'));
 };
 
 /**
@@ -135,22 +135,22 @@ export const preferredTarget = ({
  * example, proves nothing about the Region behind it. Without a witness the two cases are indistinguishable, so an
  * operator must check.
  */
-export const whyUnable = (observation: Observation, preferred: Region): string | undefined => {
+export const findIneligibilityReason = (observation: Observation, preferred: Region): string | undefined => {
   const { here, groups, witness, hasWitness, memory, readAt } = observation;
   const result = groups.get(preferred);
   const views = [valueIfAnswered(groups.get(here)), result && valueIfAnswered(result)];
-  const status = views.map((view) => memberOf(view, preferred)?.status).find((each) => each && each !== 'associated');
+  const status = views.map((view) => findMember(view, preferred)?.status).find((each) => each && each !== 'associated');
   if (status) return `its membership is ${status}`;
-  const known = lastingInability(memory, { region: preferred, now: readAt });
-  if (known !== undefined || result?.outcome !== 'dark') return known;
+  const recordedReason = persistentIneligibility(memory, { region: preferred, now: readAt });
+  if (recordedReason !== undefined || result?.outcome !== 'dark') return recordedReason;
   if (hasWitness === false)
     return 'it is unreachable from this Region. No witness is configured, so check that this is not just a network partition';
-  const isDark = valueIfAnswered(witness.get(preferred))?.api === 'dark';
-  return isDark ? 'it is unreachable from both this Region and the witness' : undefined;
+  const isUnreachable = valueIfAnswered(witness.get(preferred))?.api === 'dark';
+  return isUnreachable ? 'it is unreachable from both this Region and the witness' : undefined;
 };
 
-type Noted = Pick<ReconcileMemory, 'inabilities'> | undefined;
-type Asked = { readonly region: Region; readonly now: number };
+type IneligibilityMemory = Pick<ReconcileMemory, 'inabilities'> | undefined;
+type IneligibilityQuery = { readonly region: Region; readonly now: number };
 
 /**
  * `Reconcile` refreshes its record on every pass, and passes are less than two minutes apart. An older record is stale.
@@ -158,11 +158,14 @@ type Asked = { readonly region: Region; readonly now: number };
 const maxAgeMs = 150_000;
 
 /** Returns a reason for a Region's ineligibility that `Reconcile` has recorded recently. */
-export const freshInability = (memory: Noted, { region, now }: Asked): Inability | undefined =>
-  memory?.inabilities?.find((noted) => noted.region === region && Math.abs(now - noted.seenAt) <= maxAgeMs);
+export const recentIneligibility = (
+  memory: IneligibilityMemory,
+  { region, now }: IneligibilityQuery,
+): Ineligibility | undefined =>
+  memory?.inabilities?.find((entry) => entry.region === region && Math.abs(now - entry.seenAt) <= maxAgeMs);
 
 /** Returns the reason why a Region cannot take over, if it was observed recently and has persisted. */
-export const lastingInability = (memory: Noted, asked: Asked): string | undefined => {
-  const noted = freshInability(memory, asked);
-  return noted && noted.seenAt >= noted.countsFrom ? noted.detail : undefined;
+export const persistentIneligibility = (memory: IneligibilityMemory, query: IneligibilityQuery): string | undefined => {
+  const entry = recentIneligibility(memory, query);
+  return entry && entry.seenAt >= entry.countsFrom ? entry.detail : undefined;
 };

@@ -18,18 +18,18 @@ export const noClientAlarm = 'no client alarm is configured';
  * An alarm in another Region takes priority, because it is a confirmation from outside.
  */
 export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation): Confirmation => {
-  const seen = clientAlarms.map(({ region, alarm, children }) => ({
+  const assessments = clientAlarms.map(({ region, alarm, children }) => ({
     outside: region !== here,
     region,
     name: valueIfAnswered(alarm)?.name ?? 'its alarm',
     ...assessAlarm(valueIfAnswered(alarm), readAt, valueIfAnswered(children)),
   }));
-  const down = seen.filter(({ verdict }) => verdict === 'down');
+  const down = assessments.filter(({ verdict }) => verdict === 'down');
   const [chosen] = [
     ...down.filter(({ outside }) => outside),
     ...down,
-    ...seen.filter(({ verdict }) => verdict === 'up'),
-    ...seen,
+    ...assessments.filter(({ verdict }) => verdict === 'up'),
+    ...assessments,
   ];
   if (!chosen) return { by: 'clientView', verdict: 'unknown', outside: false, detail: noClientAlarm };
   const { verdict, outside, name, region, detail } = chosen;
@@ -42,8 +42,8 @@ export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation):
  * good period proves nothing, because even an outage has minutes without any writes. Undefined if no such alarm shows a
  * time.
  */
-export const servedAfter = (facts: AlarmReadings, window: Window): number | undefined => {
-  const times = alarmsSaying(window.verdict, facts).flatMap((alarm) => lastFine(alarm, window) ?? []);
+export const lastAvailableTime = (facts: AlarmReadings, window: Window): number | undefined => {
+  const times = alarmsWithVerdict(window.verdict, facts).flatMap((alarm) => lastGoodPeriod(alarm, window) ?? []);
   return times.length > 0 ? Math.max(...times) : undefined;
 };
 
@@ -51,8 +51,8 @@ export const servedAfter = (facts: AlarmReadings, window: Window): number | unde
  * Returns the time after `since` at which clients began to fail: the first breach in the data of the alarms that are
  * `down`.
  */
-export const failedFrom = (facts: AlarmReadings, since: number): number | undefined => {
-  const times = alarmsSaying('down', facts).flatMap(
+export const firstFailureTime = (facts: AlarmReadings, since: number): number | undefined => {
+  const times = alarmsWithVerdict('down', facts).flatMap(
     ({ recent }) =>
       pointsSince(recent, since)
         .find(({ breaches }) => breaches)
@@ -64,36 +64,40 @@ export const failedFrom = (facts: AlarmReadings, since: number): number | undefi
 /**
  * Returns an alarm's latest value, unless it is older than both three periods and 3 minutes. Data can arrive that late.
  */
-export const freshPoint = ({ recent: [newest], periodSeconds = 60 }: AlarmView, now: number): AlarmPoint | undefined =>
-  newest && now - newest.at.getTime() <= Math.max(3 * periodSeconds, 180) * 1000 ? newest : undefined;
+export const freshPoint = ({ recent: [latest], periodSeconds = 60 }: AlarmView, now: number): AlarmPoint | undefined =>
+  latest && now - latest.at.getTime() <= Math.max(3 * periodSeconds, 180) * 1000 ? latest : undefined;
 
-type Assessed = Pick<Confirmation, 'verdict' | 'detail'>;
+type AlarmAssessment = Pick<Confirmation, 'verdict' | 'detail'>;
 
 /**
  * A composite alarm has no data of its own. It only counts as `down` if the data of an alarm in its rule also shows
  * `down`.
  */
-const assessComposite = ({ state }: AlarmView, children: readonly AlarmView[], readAt: number): Assessed => {
+const assessComposite = ({ state }: AlarmView, children: readonly AlarmView[], readAt: number): AlarmAssessment => {
   const down = children.find((child) => child.kind === 'metric' && assessAlarm(child, readAt).verdict === 'down');
   if (state === 'ALARM' && down) return { verdict: 'down', detail: `is in ALARM because of ${down.name}` };
   return { verdict: 'unknown', detail: `is in ${state}, but no alarm in its rule has fresh data beyond its threshold` };
 };
 
 /** An alarm state can be forced, so ALARM only counts if fresh data breaches the alarm's threshold. */
-const assessAlarm = (alarm: AlarmView | undefined, readAt: number, children: readonly AlarmView[] = []): Assessed => {
+const assessAlarm = (
+  alarm: AlarmView | undefined,
+  readAt: number,
+  children: readonly AlarmView[] = [],
+): AlarmAssessment => {
   if (!alarm) return { verdict: 'unknown', detail: 'cannot be read' };
   // A log alarm's state can be forced, and it may be OK only because failing clients log nothing. There is no data to
   // check it against.
   if (alarm.kind === 'log') return { verdict: 'unknown', detail: 'is a log alarm, whose data cannot be verified' };
   if (alarm.state === 'OK') return { verdict: 'up', detail: 'is OK' };
   if (alarm.kind === 'composite') return assessComposite(alarm, children, readAt);
-  const newest = freshPoint(alarm, readAt);
-  if (alarm.state !== 'ALARM' || !newest)
+  const latest = freshPoint(alarm, readAt);
+  if (alarm.state !== 'ALARM' || !latest)
     return { verdict: 'unknown', detail: `is in ${alarm.state}, without fresh data` };
   // Only CloudWatch can determine whether a value is outside an anomaly detection band.
-  if (newest.breaches === undefined)
+  if (latest.breaches === undefined)
     return { verdict: 'unknown', detail: 'is in ALARM, but its anomaly band cannot be verified' };
-  return newest.breaches
+  return latest.breaches
     ? { verdict: 'down', detail: 'is in ALARM' }
     : { verdict: 'up', detail: 'is in ALARM, but its data is within the threshold' };
 };
@@ -102,11 +106,11 @@ const assessAlarm = (alarm: AlarmView | undefined, readAt: number, children: rea
  * Lists the alarms that have their own data and currently have this verdict. These are configured alarms, or alarms in
  * the rule of a composite alarm with the same verdict.
  */
-const alarmsSaying = (verdict: Confirmation['verdict'], { clientAlarms, readAt }: AlarmReadings): AlarmView[] =>
+const alarmsWithVerdict = (verdict: Confirmation['verdict'], { clientAlarms, readAt }: AlarmReadings): AlarmView[] =>
   clientAlarms
     .flatMap(({ alarm, children }) => {
-      const [named, parts] = [valueIfAnswered(alarm), valueIfAnswered(children)];
-      return assessAlarm(named, readAt, parts).verdict === verdict ? [named, parts].flat() : [];
+      const [parent, parts] = [valueIfAnswered(alarm), valueIfAnswered(children)];
+      return assessAlarm(parent, readAt, parts).verdict === verdict ? [parent, parts].flat() : [];
     })
     .flatMap((alarm) => (alarm && assessAlarm(alarm, readAt).verdict === verdict ? alarm : []));
 
@@ -118,12 +122,12 @@ const pointsSince = (recent: readonly AlarmPoint[], since: number): readonly Ala
  * Returns the start of the last period after `since` that shows that clients could write: a good period before the
  * first breach, or the last in a later series of good periods.
  */
-const lastFine = (alarm: AlarmView, { since, verdict }: Window): number | undefined => {
+const lastGoodPeriod = (alarm: AlarmView, { since, verdict }: Window): number | undefined => {
   const points = pointsSince(alarm.recent, since);
-  const periods = recoveredPeriods(alarm, verdict);
-  const isFine = (point: AlarmPoint | undefined): boolean => point?.breaches === false;
+  const periods = periodsForRecovery(alarm, verdict);
+  const isGood = (point: AlarmPoint | undefined): boolean => point?.breaches === false;
   const isInStreak = (_: unknown, index: number): boolean =>
-    points.slice(Math.max(0, index + 1 - periods), index + 1).every(isFine);
+    points.slice(Math.max(0, index + 1 - periods), index + 1).every(isGood);
   return points[points.findLastIndex(isInStreak)]?.at.getTime();
 };
 
@@ -131,5 +135,5 @@ const lastFine = (alarm: AlarmView, { since, verdict }: Window): number | undefi
 const quietSeconds = 600;
 
 /** The number of consecutive good periods after a breach that show that clients could write again. */
-const recoveredPeriods = ({ periodSeconds = 60 }: AlarmView, verdict: Window['verdict']): number =>
+const periodsForRecovery = ({ periodSeconds = 60 }: AlarmView, verdict: Window['verdict']): number =>
   verdict === 'up' ? 3 : Math.max(3, Math.ceil(quietSeconds / periodSeconds));

@@ -1,55 +1,55 @@
 import { canConfirm } from '../contract/confirmations.ts';
-import type { Confirmation, Evidence, Verdict } from '../contract/evidence.ts';
+import type { Confirmation, Evidence, OutageVerdict } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TestWrite } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { describeLoginRefusal, describeRefusal } from '../shared/redis-errors.ts';
+import { describeAuthError, describeRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { noClientAlarm } from './client-alarms.ts';
 import { isWithinDay } from './probe-history.ts';
 
 /** Returns the verdict of one source, or undefined if that source was not checked. */
-export const verdictOf = (
+export const getSourceVerdict = (
   { confirmations }: Pick<Evidence, 'confirmations'>,
   source: Confirmation['by'],
-): Verdict | undefined => confirmations.find(({ by }) => by === source)?.verdict;
+): OutageVerdict | undefined => confirmations.find(({ by }) => by === source)?.verdict;
 
-type Tested = Pick<Observation, 'datastore' | 'here' | 'touch' | 'probe' | 'readAt'>;
+type TestWriteObservation = Pick<Observation, 'datastore' | 'here' | 'touch' | 'probe' | 'readAt'>;
 
 /**
  * Evaluates whether test writes still reach the published primary. Only a write over this network's own path can be
  * `down`, and only if that path worked within a day before the outage and the self-test passes. The self-test requires
  * a response from the local cache, and from the control target if one is configured.
  */
-export const assessTestWrite = (observation: Tested): Confirmation => {
+export const assessTestWrite = (observation: TestWriteObservation): Confirmation => {
   const { datastore, here, touch, probe } = observation;
   const network = datastore.network[here];
   if (touch.outcome !== 'answered') return ownReach('unknown', `TouchCache did not return a result: ${touch.detail}`);
-  const seen = touch.value;
-  const { remote } = seen;
-  if (remote?.delegatedTo !== undefined) return { ...delegated(remote, observation), isDelegated: true };
+  const response = touch.value;
+  const { remote } = response;
+  if (remote?.delegatedTo !== undefined) return { ...assessDelegatedWrite(remote, observation), isDelegated: true };
   if (remote?.wrote) return ownReach('up', 'the published primary accepts writes');
-  if (remote?.reach === 'alive') return unwritten(remote);
+  if (remote?.reach === 'alive') return assessFailedWrite(remote);
   if (!network?.reachesOthers) return ownReach('unknown', remote?.detail ?? 'no primary is published in this Region');
   if (probe?.wasDelegated || !isWithinDay(probe?.primaryReachedAt, observation))
     return ownReach('unknown', 'this network has not reached the primary in the last day');
-  if (seen.local?.reach !== 'alive')
+  if (response.local?.reach !== 'alive')
     return ownReach('unknown', "the self-test failed: this Region's cache did not respond");
-  if (network.control && seen.control?.reach !== 'alive')
+  if (network.control && response.control?.reach !== 'alive')
     return ownReach('unknown', 'the self-test failed: the control target did not respond');
   if (remote?.reach === 'unreachable') return ownReach('down', remote.detail ?? 'no connection', remote.code);
   return ownReach('unknown', remote?.detail ?? 'no primary is published in this Region', remote?.code);
 };
 
 /** Evaluates a write that was delegated to the primary Region. It is never `down`, so it cannot confirm an outage. */
-const delegated = (write: TestWrite, observation: Tested): Confirmation => {
-  const { wrote, reach, delegatedTo: there, detail = 'no connection' } = write;
-  if (wrote) return ownReach('up', `a test write from within ${there} succeeded`);
-  if (reach === 'alive') return unwritten(write);
+const assessDelegatedWrite = (write: TestWrite, observation: TestWriteObservation): Confirmation => {
+  const { wrote, reach, delegatedTo: primaryRegion, detail = 'no connection' } = write;
+  if (wrote) return ownReach('up', `a test write from within ${primaryRegion} succeeded`);
+  if (reach === 'alive') return assessFailedWrite(write);
   if (reach === 'unknown') return ownReach('unknown', detail);
   return isWithinDay(observation.probe?.primaryReachedAt, observation)
-    ? ownReach('unknown', `a test write from within ${there} failed: ${detail}`, 'FailsThere')
-    : ownReach('unknown', `no test write in ${there} has succeeded in the last day: ${detail}`);
+    ? ownReach('unknown', `a test write from within ${primaryRegion} failed: ${detail}`, 'FailsThere')
+    : ownReach('unknown', `no test write in ${primaryRegion} has succeeded in the last day: ${detail}`);
 };
 
 /**
@@ -68,8 +68,8 @@ export const assessPrimaryApi = (observation: Observation, primary: Region | und
   if (fromHere.outcome === 'unknown') return primaryApi('unknown', fromHere.detail);
   if (fromWitness?.api === 'dark')
     return primaryApi('down', `unreachable from ${here} and from ${witnessRegion ?? 'another Region'} (witness)`);
-  const second = hasWitness === false ? noWitness : `the witness reports ${fromWitness?.detail ?? 'nothing'}`;
-  return { ...primaryApi('unknown', `unreachable from ${here}, and ${second}`), code: 'DarkHere' };
+  const witnessReport = hasWitness === false ? noWitness : `the witness reports ${fromWitness?.detail ?? 'nothing'}`;
+  return { ...primaryApi('unknown', `unreachable from ${here}, and ${witnessReport}`), code: 'DarkHere' };
 };
 
 /** Whether the configuration provides too few confirmations for an automatic failover from this primary. */
@@ -94,7 +94,7 @@ const isUnconfigured = ({ verdict, isDelegated, detail }: Confirmation): boolean
 
 const noWitness = 'no witness is configured';
 
-const ownReach = (verdict: Verdict, detail: string, code?: Confirmation['code']): Confirmation => ({
+const ownReach = (verdict: OutageVerdict, detail: string, code?: Confirmation['code']): Confirmation => ({
   by: 'ownReach',
   verdict,
   outside: false,
@@ -103,10 +103,10 @@ const ownReach = (verdict: Verdict, detail: string, code?: Confirmation['code'])
 });
 
 /** Evaluates a write for which the published primary responded, but not every shard accepted it. */
-const unwritten = (write: TestWrite): Confirmation => {
+const assessFailedWrite = (write: TestWrite): Confirmation => {
   const { refusal, cutShort, detail } = write;
-  const refusesUs = describeLoginRefusal(write);
-  if (refusesUs) return ownReach('up', `the published primary ${refusesUs}`, 'LoginRefused');
+  const authFailure = describeAuthError(write);
+  if (authFailure) return ownReach('up', `the published primary ${authFailure}`, 'LoginRefused');
   if (cutShort && !refusal)
     return ownReach('up', `some shards of the published primary accepted a write before time ran out: ${detail}`);
   if (refusal)
@@ -123,7 +123,7 @@ const unwritten = (write: TestWrite): Confirmation => {
 export const isShardLost = ({ confirmations }: Pick<Evidence, 'confirmations'>): boolean =>
   confirmations.some(({ code, refusal }) => code === 'WritesRefused' && [undefined, 'CLUSTERDOWN'].includes(refusal));
 
-const primaryApi = (verdict: Verdict, detail: string): Confirmation => ({
+const primaryApi = (verdict: OutageVerdict, detail: string): Confirmation => ({
   by: 'primaryApi',
   verdict,
   outside: true,

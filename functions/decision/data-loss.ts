@@ -1,7 +1,7 @@
 import type { Evidence } from '../contract/evidence.ts';
 import type { ExpectedLoss } from '../contract/journal.ts';
 import { minuteMs } from '../shared/time.ts';
-import { verdictOf } from './confirmations.ts';
+import { getSourceVerdict } from './confirmations.ts';
 
 type LossEvidence = Pick<Evidence, 'badSince' | 'confirmations' | 'target'>;
 
@@ -20,11 +20,11 @@ type LossEvidence = Pick<Evidence, 'badSince' | 'confirmations' | 'target'>;
 export const reportedLoss = (evidence: LossEvidence): number | undefined => {
   const { badSince, target } = evidence;
   const { lossBoundMs, lossGrows, recoveryPoint, unwritableMs = 0, untestedMs = 0 } = target;
-  if (lossBoundMs === undefined || badSince === undefined || lossGrows || !isSeenGone(evidence)) return undefined;
-  if (keysGone(target) !== undefined || recoveryPoint === undefined) return undefined;
+  if (lossBoundMs === undefined || badSince === undefined || lossGrows || !isConfirmedDown(evidence)) return undefined;
+  if (findKeyLossFault(target) !== undefined || recoveryPoint === undefined) return undefined;
   const untilGoneMs =
     Math.max(badSince + untestedMs, mayHaveServedUntil(evidence, badSince) ?? 0) - recoveryPoint - unwritableMs;
-  return untilGoneMs > lossBoundMs + maxUnseenMs ? undefined : Math.max(lossBoundMs, untilGoneMs);
+  return untilGoneMs > lossBoundMs + maxUnobservedMs ? undefined : Math.max(lossBoundMs, untilGoneMs);
 };
 
 /** Returns the loss to report for a promotion that is requested now. */
@@ -44,7 +44,7 @@ export const expectedLoss = (evidence: Evidence): ExpectedLoss => {
  */
 export const rememberPrimaryApi = (evidence: Evidence, before: number | undefined): number | undefined => {
   if (evidence.badSince === undefined) return undefined;
-  return verdictOf(evidence, 'primaryApi') === 'up' ? evidence.readFrom : before;
+  return getSourceVerdict(evidence, 'primaryApi') === 'up' ? evidence.readFrom : before;
 };
 
 /** The maximum time between two `Reconcile` passes. */
@@ -57,8 +57,8 @@ const betweenPassesMs = 120_000;
  */
 const mayHaveServedUntil = ({ confirmations, target }: LossEvidence, badSince: number): number | undefined => {
   const seenAt = target.primaryApiSeenAt;
-  const isWatched = verdictOf({ confirmations }, 'clientView') === 'down';
-  return isWatched || seenAt === undefined || seenAt < badSince ? undefined : seenAt + betweenPassesMs;
+  const isClientAlarmDown = getSourceVerdict({ confirmations }, 'clientView') === 'down';
+  return isClientAlarmDown || seenAt === undefined || seenAt < badSince ? undefined : seenAt + betweenPassesMs;
 };
 
 /**
@@ -74,20 +74,20 @@ export const isOverestimate = (evidence: Evidence): boolean => {
  * Returns the fault that shows that the target, or one of its shards, has lost its keys. Replication lag does not
  * reveal this kind of loss.
  */
-export const keysGone = ({ faults, faultCodes }: Evidence['target']): string | undefined =>
+export const findKeyLossFault = ({ faults, faultCodes }: Evidence['target']): string | undefined =>
   faults.find((_, index) => faultCodes?.[index] === 'NoKeys');
 
 /**
  * The longest unobserved period for which the reported loss is still valid. It applies to the time between the last
  * heartbeat and the first bad check, and to the duration of the promotion.
  */
-export const maxUnseenMs = 5 * minuteMs;
+export const maxUnobservedMs = 5 * minuteMs;
 
 /**
  * Whether the old primary is confirmed not to be serving clients: either a client alarm is `down`, or the witness
  * confirms that its Region is unreachable and no test write gets a response. A failed test write alone may be a network
  * partition. A client alarm that has not fired yet proves little, because alarms take minutes.
  */
-const isSeenGone = (evidence: Pick<Evidence, 'confirmations'>): boolean =>
-  verdictOf(evidence, 'clientView') === 'down' ||
-  (verdictOf(evidence, 'primaryApi') === 'down' && verdictOf(evidence, 'ownReach') !== 'up');
+const isConfirmedDown = (evidence: Pick<Evidence, 'confirmations'>): boolean =>
+  getSourceVerdict(evidence, 'clientView') === 'down' ||
+  (getSourceVerdict(evidence, 'primaryApi') === 'down' && getSourceVerdict(evidence, 'ownReach') !== 'up');

@@ -1,17 +1,17 @@
-import type { Decision, Evidence, Objection } from '../contract/evidence.ts';
+import type { Decision, Evidence, GuardViolation } from '../contract/evidence.ts';
 import { type Assessment, isDryRun, type Run } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import type { Guard } from '../contract/request.ts';
-import { journalBehindBy } from '../state/journal-behind.ts';
-import { askedAbout } from './approval.ts';
+import { describeJournalBehind } from '../state/journal-behind.ts';
+import { listGuardsToApprove } from './approval.ts';
 import {
+  checkChangeInProgress,
+  checkRolesUnclear,
+  checkSeparated,
   dataLosingGuards,
+  findDnsViolations,
+  findGuardViolations,
   guardTable,
-  objections,
-  strandsClients,
-  whyContested,
-  whyMoving,
-  whySeparated,
 } from './guards.ts';
 
 type Consequence = 'hold' | 'wait' | 'ask';
@@ -39,35 +39,35 @@ export const decide = (evidence: Evidence, policy: Policy, now: number): Decisio
   if (evidence.trigger === 'planned') return decideSwitchover(evidence, policy, now);
   if (evidence.roles.here === 'PRIMARY') return decideAdoption(evidence, policy, now);
 
-  const all = objections(evidence, policy, now);
+  const all = findGuardViolations(evidence, policy, now);
   const waived = all.filter(({ guard }) => isWaived(guard, evidence));
   const open = all.filter(({ guard }) => !isWaived(guard, evidence));
 
   for (const action of severity) {
     const first = open.find(({ guard }) => consequence(guard, evidence, policy, now) === action);
-    if (first) return { action, ...because(first), objections: open, waived };
+    if (first) return { action, ...toReason(first), objections: open, waived };
   }
-  const question = questionFirst(evidence, waived);
-  const reason = question ?? whyPromote(waived);
-  return { action: question === undefined ? 'promote' : 'ask', reason, objections: open, waived };
+  const approvalReason = findApprovalReason(evidence, waived);
+  const reason = approvalReason ?? describePromotionReason(waived);
+  return { action: approvalReason === undefined ? 'promote' : 'ask', reason, objections: open, waived };
 };
 
-const whyPromote = (waived: readonly Objection[]): string =>
+const describePromotionReason = (waived: readonly GuardViolation[]): string =>
   waived.length === 0
     ? 'no data is arriving, the outage is confirmed, and all checks passed'
     : `the request overrides ${waived.map(({ guard }) => guard).join(' and ')}, and all other checks passed`;
 
 /** A switchover moves a healthy primary and is not urgent, so any guard blocks it. */
 const decideSwitchover = (evidence: Evidence, policy: Policy, now: number): Decision => {
-  const all = objections(evidence, policy, now);
-  const already = all.find(({ guard }) => guard === 'AlreadyPrimary');
-  if (already) return { action: 'hold', ...because(already), objections: [already], waived: [] };
-  const stranding = strandsClients(evidence);
+  const all = findGuardViolations(evidence, policy, now);
+  const alreadyPrimary = all.find(({ guard }) => guard === 'AlreadyPrimary');
+  if (alreadyPrimary) return { action: 'hold', ...toReason(alreadyPrimary), objections: [alreadyPrimary], waived: [] };
+  const dnsBlockers = findDnsViolations(evidence);
   // The DNS blocker comes last, because the first blocker is reported as the cause of the hold, and an outage matters
   // more.
-  const [open, waived] = evidence.move?.dns?.isAllowed ? [all, stranding] : [[...all, ...stranding], []];
+  const [open, waived] = evidence.move?.dns?.isAllowed ? [all, dnsBlockers] : [[...all, ...dnsBlockers], []];
   const [first] = open;
-  if (first) return { action: 'hold', ...because(first), objections: open, waived };
+  if (first) return { action: 'hold', ...toReason(first), objections: open, waived };
   const reason = `clients can write, data is arriving, and all ${waived.length > 0 ? 'other ' : ''}checks passed`;
   return { action: 'promote', reason, objections: [], waived };
 };
@@ -86,9 +86,9 @@ export const isHeldOnlyByDns = ({ decision, evidence }: Pick<Assessment, 'decisi
  * Returns the reason why a promotion requires approval even though no guard blocks it. Undefined if no approval is
  * needed.
  */
-export const questionFirst = (evidence: Evidence, waived: readonly Objection[]): string | undefined => {
-  const losing = waived.find(({ guard }) => dataLosingGuards.includes(guard));
-  if (losing) return `the override of ${losing.guard} may lose data: ${losing.reason}`;
+export const findApprovalReason = (evidence: Evidence, waived: readonly GuardViolation[]): string | undefined => {
+  const dataLosingWaiver = waived.find(({ guard }) => dataLosingGuards.includes(guard));
+  if (dataLosingWaiver) return `the override of ${dataLosingWaiver.guard} may lose data: ${dataLosingWaiver.reason}`;
   return evidence.trigger === 'automatic' && evidence.automation === 'approve'
     ? 'all checks passed. Automation is set to approve'
     : undefined;
@@ -97,12 +97,12 @@ export const questionFirst = (evidence: Evidence, waived: readonly Objection[]):
 const isWaived = (guard: Guard, { trigger, override }: Evidence): boolean =>
   trigger === 'manual' && override.includes(guard);
 
-const because = ({ guard, reason }: Objection) => ({ code: guard, reason: `${guard}: ${reason}` });
+const toReason = ({ guard, reason }: GuardViolation) => ({ code: guard, reason: `${guard}: ${reason}` });
 
 /** This Region already reports itself as PRIMARY. Nothing is promoted, and at most this Region is published. */
 const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decision => {
   const { here, trigger } = evidence;
-  const all = adoptionObjections(evidence);
+  const all = findAdoptionViolations(evidence);
   // The blocking guards are reported here too, because a manual run would have to waive them.
   if (trigger === 'automatic')
     return {
@@ -118,24 +118,24 @@ const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decisi
   if (!first)
     return { action: 'adopt', reason: `${here} is already the primary: publish and verify it`, objections: [], waived };
   const action = guardTable[first.guard].waitWhile?.(evidence, policy, now) ? 'wait' : 'hold';
-  return { action, ...because(first), objections: open, waived };
+  return { action, ...toReason(first), objections: open, waived };
 };
 
-const adoptionObjections = (evidence: Evidence): Objection[] => {
+const findAdoptionViolations = (evidence: Evidence): GuardViolation[] => {
   const { roles, here, unjournaled } = evidence;
-  const moving = whyMoving(evidence);
-  const separated = whySeparated(evidence);
-  const found: Objection[] = [];
+  const changeReason = checkChangeInProgress(evidence);
+  const separated = checkSeparated(evidence);
+  const found: GuardViolation[] = [];
   // Another Region may be taking over. Until the change completes, it is unknown which Region will be the primary.
-  if (moving !== undefined) found.push({ guard: 'ChangeInProgress', reason: moving });
+  if (changeReason !== undefined) found.push({ guard: 'ChangeInProgress', reason: changeReason });
   // If the separated Region is PRIMARY again, an operator has rebuilt the Global Datastore from it. Any other Region
   // has older data.
   if (separated !== undefined && evidence.separated !== here) found.push({ guard: 'Separated', reason: separated });
-  const contested = whyContested(evidence);
-  if (contested !== undefined)
+  const roleConflict = checkRolesUnclear(evidence);
+  if (roleConflict !== undefined)
     found.push({
       guard: 'RolesUnclear',
-      reason: `${here} may no longer be the primary: ${roles.disagree.join('; ') || contested}`,
+      reason: `${here} may no longer be the primary: ${roles.disagree.join('; ') || roleConflict}`,
     });
   if (roles.requested !== undefined && roles.requested !== here)
     found.push({ guard: 'UnexpectedPrimary', reason: `the primary is ${here}, but ${roles.requested} was expected` });
@@ -145,7 +145,7 @@ const adoptionObjections = (evidence: Evidence): Objection[] => {
       guard: 'TargetUnfit',
       reason: `${here} is the primary, but its cache is not responding: repair it or fail over to another Region`,
     });
-  if (unjournaled) found.push({ guard: 'JournalBehind', reason: journalBehindBy(unjournaled) });
+  if (unjournaled) found.push({ guard: 'JournalBehind', reason: describeJournalBehind(unjournaled) });
   return found;
 };
 
@@ -154,7 +154,7 @@ const adoptionObjections = (evidence: Evidence): Objection[] => {
  * `isAlmostPersistent` means that no approval is needed and the outage only has to last a few seconds longer.
  * `PromoteRegion` waits out those seconds and then reads everything again.
  */
-export const afterAssessment = (
+export const chooseNextState = (
   decision: Decision,
   run: Pick<Run, 'mode' | 'claim' | 'dryRun'>,
   isAlmostPersistent = false,
@@ -169,7 +169,7 @@ export const afterAssessment = (
     case 'adopt':
       return 'promote';
     case 'wait':
-      return isAlmostPersistent && decision.objections.every(({ guard }) => endsByTime.includes(guard))
+      return isAlmostPersistent && decision.objections.every(({ guard }) => timeBasedGuards.includes(guard))
         ? 'promote'
         : 'wait';
     case 'ask':
@@ -180,22 +180,22 @@ export const afterAssessment = (
 };
 
 /** Guards that only require the outage to last longer. */
-const endsByTime: readonly Guard[] = ['NotPersistent', 'DataStillArriving'];
+const timeBasedGuards: readonly Guard[] = ['NotPersistent', 'DataStillArriving'];
 
 /**
  * Returns the decision for the second assessment, after the first was approved. The approval only covers the guards in
  * the approval request (`approved`). Any other guard still blocks the run. So does any other waiver that may lose data,
  * even if the requester specified it in advance, because such a waiver requires approval.
  */
-export const afterApproval = (second: Decision, known: readonly Guard[]): Decision => {
+export const decideAfterApproval = (second: Decision, approved: readonly Guard[]): Decision => {
   if (second.action !== 'ask') return second;
-  const fresh = askedAbout(second).find(({ guard }) => !known.includes(guard));
-  return fresh
+  const unapproved = listGuardsToApprove(second).find(({ guard }) => !approved.includes(guard));
+  return unapproved
     ? {
         ...second,
         action: 'hold',
-        code: fresh.guard,
-        reason: `this was detected after the approval. ${fresh.guard}: ${fresh.reason}`,
+        code: unapproved.guard,
+        reason: `this was detected after the approval. ${unapproved.guard}: ${unapproved.reason}`,
       }
     : { ...second, action: 'promote', reason: `approved, although ${second.reason}` };
 };

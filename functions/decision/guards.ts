@@ -1,9 +1,9 @@
-import type { Confirmation, Evidence, Objection, Trigger } from '../contract/evidence.ts';
+import type { Confirmation, Evidence, GuardViolation, Trigger } from '../contract/evidence.ts';
 import type { Policy } from '../contract/policy.ts';
 import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
-import { durationOf, inSeconds, minuteMs, timeOf } from '../shared/time.ts';
+import { formatDuration, formatTime, formatUpperBound, minuteMs } from '../shared/time.ts';
 import { preferredTurnMs } from '../state/claim.ts';
-import { journalBehindBy } from '../state/journal-behind.ts';
+import { describeJournalBehind } from '../state/journal-behind.ts';
 import { describeSuccessor } from '../state/successor.ts';
 import { lacksOnlyUnconfigured } from './confirmations.ts';
 import { reportedLoss } from './data-loss.ts';
@@ -13,22 +13,22 @@ type GuardCheck = (evidence: Evidence, policy: Policy, now: number) => string | 
 
 const automationOff: GuardCheck = (evidence) => {
   const { automation, switchNote } = evidence;
-  const because = switchNote === undefined ? '' : ` (${switchNote})`;
+  const suffix = switchNote === undefined ? '' : ` (${switchNote})`;
   // Do not change the first five words: a game day from release 0.1.0 in another Region matches on them.
-  if (automation === 'unreadable') return `the switch cannot be read, which counts as off${because}`;
-  return automation === 'off' || automation === 'observe' ? `automation is set to ${automation}${because}` : undefined;
+  if (automation === 'unreadable') return `the switch cannot be read, which counts as off${suffix}`;
+  return automation === 'off' || automation === 'observe' ? `automation is set to ${automation}${suffix}` : undefined;
 };
 
-export const whySeparated = ({ separated }: Evidence): string | undefined =>
+export const checkSeparated = ({ separated }: Evidence): string | undefined =>
   separated &&
   `${separated} is separated from its Global Datastore until you rebuild the Global Datastore and publish it again`;
 
-export const whyMoving = ({ change, here }: Evidence): string | undefined => {
-  const call = change?.calledAt && `, and the promotion of ${here} was requested at ${timeOf(change.calledAt)}`;
+export const checkChangeInProgress = ({ change, here }: Evidence): string | undefined => {
+  const call = change?.calledAt && `, and the promotion of ${here} was requested at ${formatTime(change.calledAt)}`;
   return change && `the Global Datastore is ${change.status}${call ?? ''}`;
 };
 
-export const whyContested = ({ roles, here, successor }: Evidence): string | undefined => {
+export const checkRolesUnclear = ({ roles, here, successor }: Evidence): string | undefined => {
   if (roles.primary === undefined) return `${here} does not report exactly one PRIMARY`;
   if (roles.here === 'unknown') return `${here} cannot determine its own role`;
   if (roles.disagree.length > 0) return `other Regions disagree: ${roles.disagree.join('; ')}`;
@@ -48,9 +48,9 @@ const coolingDown: GuardCheck = (evidence, policy, now) => {
   const since = now - lastPromotedAt;
   if (since >= policy.cooldown * 1000 || (acknowledgement && 'by' in acknowledgement)) return undefined;
   const ignored = acknowledgement ? `; the acknowledgement ${acknowledgement.problem}` : '';
-  const rest = durationOf(policy.cooldown * 1000 - since);
+  const rest = formatDuration(policy.cooldown * 1000 - since);
   const next = evidence.automation === 'approve' ? 'will request approval' : 'will promote automatically';
-  return `the last promotion was ${durationOf(since)} ago, and no run ${next} for another ${rest}${ignored}`;
+  return `the last promotion was ${formatDuration(since)} ago, and no run ${next} for another ${rest}${ignored}`;
 };
 
 const dataStillArriving: GuardCheck = ({ dataArriving }) =>
@@ -66,13 +66,13 @@ const sources: Readonly<Record<Confirmation['by'], string>> = {
 };
 
 /** Describes the sources that confirm the outage. */
-export const confirmedBy = ({ confirmations }: Pick<Evidence, 'confirmations'>): readonly string[] =>
+export const describeConfirmingSources = ({ confirmations }: Pick<Evidence, 'confirmations'>): readonly string[] =>
   confirmations.filter(({ verdict }) => verdict === 'down').map(({ by }) => sources[by]);
 
 const tooFewConfirmations: GuardCheck = (evidence) => {
   const down = evidence.confirmations.filter(({ verdict }) => verdict === 'down');
   if (down.length >= 2 && down.some(({ outside }) => outside)) return undefined;
-  const found = down.length > 0 ? ` (${confirmedBy(evidence).join(', ')})` : '';
+  const found = down.length > 0 ? ` (${describeConfirmingSources(evidence).join(', ')})` : '';
   const cause = lacksOnlyUnconfigured(evidence) ? ', and no other source is configured' : '';
   return down.length < 2
     ? `the outage has ${down.length} of 2 confirmations${found}${cause}`
@@ -81,9 +81,9 @@ const tooFewConfirmations: GuardCheck = (evidence) => {
 
 const notPersistent: GuardCheck = ({ badSince }, policy, now) => {
   if (badSince === undefined) return 'the last check from this Region did not find the primary completely down';
-  const held = now - badSince;
-  return held < policy.persistence * 1000
-    ? `checks have been failing for only ${Math.floor(held / 1000)} s of the required ${policy.persistence} s`
+  const failingMs = now - badSince;
+  return failingMs < policy.persistence * 1000
+    ? `checks have been failing for only ${Math.floor(failingMs / 1000)} s of the required ${policy.persistence} s`
     : undefined;
 };
 
@@ -94,11 +94,11 @@ const notPreferred: GuardCheck = (evidence, policy, now) => {
   if (preferredUnable) return `${preferred} should take over first, but cannot: ${preferredUnable}`;
   const turnMs = preferredTurnMs(policy);
   return badSince !== undefined && now - badSince >= turnMs
-    ? `${preferred} should take over first, but has not done so within ${durationOf(turnMs)}. It may be waiting for approval`
+    ? `${preferred} should take over first, but has not done so within ${formatDuration(turnMs)}. It may be waiting for approval`
     : `${preferred} should take over first`;
 };
 
-const journalBehind: GuardCheck = ({ unjournaled }) => unjournaled && journalBehindBy(unjournaled);
+const journalBehind: GuardCheck = ({ unjournaled }) => unjournaled && describeJournalBehind(unjournaled);
 
 const lossAboveLimit: GuardCheck = (evidence, { lossLimit }) => {
   const { lossBoundMs, lossGrows } = evidence.target;
@@ -107,7 +107,8 @@ const lossAboveLimit: GuardCheck = (evidence, { lossLimit }) => {
     return lossGrows ? 'the primary is still accepting writes that are not replicated to this Region' : undefined;
   // Pages show this reason next to the reported loss, which is never smaller than the bound.
   const reported = reportedLoss(evidence);
-  const loss = reported === undefined ? `${Math.floor(lossBoundMs / 1000)} s or more` : `up to ${inSeconds(reported)}`;
+  const loss =
+    reported === undefined ? `${Math.floor(lossBoundMs / 1000)} s or more` : `up to ${formatUpperBound(reported)}`;
   return `${loss} of writes could be lost, and lossLimit is ${lossLimit} s`;
 };
 
@@ -120,8 +121,8 @@ const alreadyPrimary: GuardCheck = ({ roles, here }) =>
  * predate the last change of primary.
  */
 const outageInProgress: GuardCheck = ({ badSince, dataArriving, move, roles }) => {
-  const dark = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
-  if (dark !== undefined) return `${dark} is not responding`;
+  const unreachable = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
+  if (unreachable !== undefined) return `${unreachable} is not responding`;
   const isStopped = typeof move?.lag !== 'number' && (badSince !== undefined || dataArriving.verdict === 'stopped');
   return isStopped ? `a switchover needs replication from ${roles.primary}, but ${dataArriving.detail}` : undefined;
 };
@@ -133,17 +134,17 @@ const outageInProgress: GuardCheck = ({ badSince, dataArriving, move, roles }) =
 export const maxLagMs = 5000;
 
 const lagTooHigh: GuardCheck = ({ move }) =>
-  move?.lag === 'late' ? `a write was not replicated to this Region within ${inSeconds(maxLagMs)}` : undefined;
+  move?.lag === 'late' ? `a write was not replicated to this Region within ${formatUpperBound(maxLagMs)}` : undefined;
 
 /**
  * A Region that DNS clients cannot follow to is not an eligible switchover target. This does not have a separate guard,
  * because gdf 0.2.0 cannot read an outcome that contains an unknown guard.
  */
-export const strandsClients = ({ move }: Evidence): Objection[] =>
+export const findDnsViolations = ({ move }: Evidence): GuardViolation[] =>
   move?.dns?.obstacle === undefined ? [] : [{ guard: 'TargetUnfit', reason: move.dns.obstacle }];
 
 /** Each fence blocker is a separately named guard, so that operators can find its section in the runbook. */
-const obstacle =
+const fenceBlockerCheck =
   (name: Guard): GuardCheck =>
   ({ move }) =>
     move?.obstacle?.guard === name ? move.obstacle.reason : undefined;
@@ -200,7 +201,7 @@ const mayBeConfirmed: GuardRow['waitWhile'] = ({ badSince, trigger }, { persiste
   trigger === 'automatic' && badSince !== undefined && now - badSince < persistence * 1000 + lateEvidenceMs;
 
 /** If a second confirmation can never arrive, approval is requested immediately. */
-const mayGetSecond: GuardRow['waitWhile'] = (evidence, policy, now) =>
+const mayGetSecondConfirmation: GuardRow['waitWhile'] = (evidence, policy, now) =>
   !(evidence.isUnconfirmable && evidence.automation === 'approve') && mayBeConfirmed(evidence, policy, now);
 
 const isWithinGrace: GuardRow['waitWhile'] = ({ change }, { grace }, now) =>
@@ -211,11 +212,11 @@ const isWithinGrace: GuardRow['waitWhile'] = ({ change }, { grace }, now) =>
  * promotion may request a separation. If the policy allows separation, approval is therefore requested again once the
  * promotion is overdue, unless another call cannot help.
  */
-const isAwaited: GuardRow['holdWhile'] = ({ change }, { separation, promotion }, now) =>
+const isPromotionPending: GuardRow['holdWhile'] = ({ change }, { separation, promotion }, now) =>
   change?.needsNoCall === true ||
   (change?.calledAt !== undefined && (separation !== 'approve' || now - change.calledAt < promotion * 1000));
 
-const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
+const isPreferredRegionsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
   preferred !== undefined &&
   preferredUnable === undefined &&
   badSince !== undefined &&
@@ -224,8 +225,8 @@ const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, b
 /** All guards. docs/runbook.md has a section named after each one. */
 export const guardTable: Readonly<Record<Guard, GuardRow>> = {
   AutomationOff: { check: automationOff, appliesTo: 'switched', otherwise: 'hold' },
-  Separated: { check: whySeparated, appliesTo: 'everybody', otherwise: 'hold' },
-  RolesUnclear: { check: whyContested, appliesTo: 'everybody', otherwise: 'hold' },
+  Separated: { check: checkSeparated, appliesTo: 'everybody', otherwise: 'hold' },
+  RolesUnclear: { check: checkRolesUnclear, appliesTo: 'everybody', otherwise: 'hold' },
   UnexpectedPrimary: { check: unexpectedPrimary, appliesTo: 'everybody', otherwise: 'hold' },
   JournalBehind: { check: journalBehind, appliesTo: 'everybody', otherwise: 'hold' },
   TargetUnfit: { check: targetUnfit, appliesTo: 'everybody', otherwise: 'hold', waitWhile: mayBeConfirmed },
@@ -248,29 +249,29 @@ export const guardTable: Readonly<Record<Guard, GuardRow>> = {
     check: tooFewConfirmations,
     appliesTo: 'failovers',
     otherwise: 'ask where the policy asks people',
-    waitWhile: mayGetSecond,
+    waitWhile: mayGetSecondConfirmation,
   },
   ChangeInProgress: {
-    check: whyMoving,
+    check: checkChangeInProgress,
     appliesTo: 'everybody',
     otherwise: 'ask',
     waitWhile: isWithinGrace,
-    holdWhile: isAwaited,
+    holdWhile: isPromotionPending,
   },
   NotPersistent: { check: notPersistent, appliesTo: 'failovers', otherwise: 'hold', waitWhile: isBad },
-  NotPreferred: { check: notPreferred, appliesTo: 'automatic', otherwise: 'ask', waitWhile: isPreferredsTurn },
+  NotPreferred: { check: notPreferred, appliesTo: 'automatic', otherwise: 'ask', waitWhile: isPreferredRegionsTurn },
   LossAboveLimit: { check: lossAboveLimit, appliesTo: 'failovers', otherwise: 'ask', losesData: true },
   AlreadyPrimary: { check: alreadyPrimary, appliesTo: 'switchovers', otherwise: 'hold' },
   OutageInProgress: { check: outageInProgress, appliesTo: 'switchovers', otherwise: 'hold' },
   LagTooHigh: { check: lagTooHigh, appliesTo: 'switchovers', otherwise: 'hold' },
-  FenceUnavailable: { check: obstacle('FenceUnavailable'), appliesTo: 'switchovers', otherwise: 'hold' },
-  EngineTooOld: { check: obstacle('EngineTooOld'), appliesTo: 'switchovers', otherwise: 'hold' },
-  FenceForbidden: { check: obstacle('FenceForbidden'), appliesTo: 'switchovers', otherwise: 'hold' },
-  CacheFull: { check: obstacle('CacheFull'), appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceUnavailable: { check: fenceBlockerCheck('FenceUnavailable'), appliesTo: 'switchovers', otherwise: 'hold' },
+  EngineTooOld: { check: fenceBlockerCheck('EngineTooOld'), appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceForbidden: { check: fenceBlockerCheck('FenceForbidden'), appliesTo: 'switchovers', otherwise: 'hold' },
+  CacheFull: { check: fenceBlockerCheck('CacheFull'), appliesTo: 'switchovers', otherwise: 'hold' },
 };
 
 /** Lists every guard that currently blocks promoting this Region. Pure and total. `now` is in milliseconds. */
-export const objections = (evidence: Evidence, policy: Policy, now: number): Objection[] =>
+export const findGuardViolations = (evidence: Evidence, policy: Policy, now: number): GuardViolation[] =>
   [...guards, ...switchoverGuards].flatMap((guard) => {
     const reason = appliesTo(guard, evidence.trigger) ? guardTable[guard].check(evidence, policy, now) : undefined;
     return reason === undefined ? [] : [{ guard, reason }];

@@ -16,13 +16,13 @@ export const probeIntervalMs = ({ profile }: Pick<Datastore, 'profile'>): number
   probeIntervalSeconds[profile] * 1000;
 
 /** Returns the longest time between two checks if one `Probe` invocation was missed. */
-export const lostRunMs = (intervalMs: number): number => minuteMs + maxMissed * intervalMs;
+export const missedInvocationMs = (intervalMs: number): number => minuteMs + maxMissed * intervalMs;
 
 /** Whether a node is loading a full copy. While loading, it reports an offset but no keys. */
 export const isLoading = ({ refusal }: Pick<ShardReading, 'refusal'>): boolean => refusal === 'LOADING';
 
 /** Returns the state that `Probe` has stored for a shard. */
-export const memoryOf = (probe: ProbeMemory | undefined, { shard }: ShardReading): ShardMemory | undefined =>
+export const findShardMemory = (probe: ProbeMemory | undefined, { shard }: ShardReading): ShardMemory | undefined =>
   probe?.shards.find((memory) => memory.shard === shard);
 
 /** Returns the last time that `Probe` observed a shard's heartbeat or offset advance, or 0 if it never has. */
@@ -47,7 +47,7 @@ const heartbeatDelay = (
   shard: ShardReading,
   { at, intervalMs }: { readonly at: number; readonly intervalMs: number },
 ): number | undefined => {
-  const memory = memoryOf(before, shard);
+  const memory = findShardMemory(before, shard);
   if (!before || !memory || !shard.heartbeat || !heartbeatAdvanced(memory, shard)) return undefined;
   const { writtenAt } = shard.heartbeat;
   const age = Math.max(0, at - writtenAt);
@@ -61,9 +61,9 @@ const heartbeatDelay = (
   const endedAt = Math.max(primaryReachedAt > lastReadAt ? primaryReachedAt + intervalMs : 0, badSince);
   if (endedAt > lastReadAt) return Math.min(age, Math.max(lastDelayMs, endedAt - writtenAt));
   // The heartbeats are written by `Probe` in the primary Region, which may also have missed an invocation.
-  const wasFlowing = lastReadAt - (memory.heartbeatMovedAt ?? 0) <= lostRunMs(intervalMs);
-  const lostOneRun = intervalMs < minuteMs && pauseMs <= lostRunMs(intervalMs);
-  return wasFlowing && lostOneRun ? Math.min(age, lastDelayMs) : age;
+  const wasFlowing = lastReadAt - (memory.heartbeatMovedAt ?? 0) <= missedInvocationMs(intervalMs);
+  const missedOneInvocation = intervalMs < minuteMs && pauseMs <= missedInvocationMs(intervalMs);
+  return wasFlowing && missedOneInvocation ? Math.min(age, lastDelayMs) : age;
 };
 
 /**
@@ -81,7 +81,7 @@ export const rememberDelay = (
     return { ...(lastDelayMs !== undefined && { lastDelayMs }), ...(assumedDelayMs && { assumedDelayMs }) };
   const delayMs = Math.max(...delays);
   const pauseMs = check.at - Math.max(primaryReachedAt, ...before.shards.map(({ readAt = lookedAt }) => readAt));
-  const isAssumed = Math.min(delayMs, pauseMs) > lostRunMs(check.intervalMs);
+  const isAssumed = Math.min(delayMs, pauseMs) > missedInvocationMs(check.intervalMs);
   return { lastDelayMs: delayMs, ...(isAssumed && { assumedDelayMs: Math.min(delayMs, pauseMs) }) };
 };
 
@@ -100,9 +100,9 @@ const hasAdvanced = (memory: ShardMemory, reading: ShardReading, now: number): b
   if (reading.offset === undefined || memory.position === undefined || reading.offset.stream !== memory.stream)
     return false;
   const bytes = reading.offset.position - memory.position;
-  const hearsPrimary = heartbeatAdvanced(memory, reading) || (reading.role === 'slave' && !reading.silent);
-  const mayBeOwn = memory.wasPrimary || isIdleGrowth(bytes, now - (memory.readAt ?? now));
-  return bytes > 0 && (hearsPrimary || !mayBeOwn);
+  const isLinkedToPrimary = heartbeatAdvanced(memory, reading) || (reading.role === 'slave' && !reading.silent);
+  const mayBeLocal = memory.wasPrimary || isIdleGrowth(bytes, now - (memory.readAt ?? now));
+  return bytes > 0 && (isLinkedToPrimary || !mayBeLocal);
 };
 
 /** Whether a shard's heartbeat or offset has advanced between the stored state and a check at `now`. */
@@ -113,7 +113,7 @@ export const hasMoved = (memory: ShardMemory, reading: ShardReading, now: number
  * Whether data arrived after `since`. If the shard was last read before `since`, the data may have arrived earlier and
  * does not count.
  */
-export const cameSince = (
+export const hasDataArrivedSince = (
   memory: ShardMemory,
   reading: ShardReading,
   { now, since = 0 }: { readonly now: number; readonly since?: number | undefined },
@@ -140,7 +140,7 @@ export const rememberShard = (memory: ShardMemory | undefined, reading: ShardRea
     ...(reading.beat && { beatAt: now }),
     ...(heartbeat && keys > 0 && { keys }),
     ...(heartbeat && offset && { heartbeatStream: offset.stream }),
-    ...(memory && lossOfKeys(memory, reading, now)),
+    ...(memory && recordKeyLoss(memory, reading, now)),
     ...(offset && { stream: offset.stream, position: offset.position }),
     ...(memory && hasAdvanced(memory, reading, now) && { offsetMovedAt: now }),
   };
@@ -151,7 +151,7 @@ export const rememberShard = (memory: ShardMemory | undefined, reading: ShardRea
  * flush keeps the replication stream, whereas a restart starts a new one. Only the primary's own node can prove a
  * flush, because AWS does not document that a secondary's stream ends when its primary's stream does.
  */
-const lossOfKeys = (
+const recordKeyLoss = (
   memory: ShardMemory,
   { heartbeat, offset, keys = 0 }: ShardReading,
   now: number,
@@ -176,12 +176,17 @@ export const rememberNode = (
   reading: ShardReading,
   { now, isCopy }: { readonly now: number; readonly isCopy: boolean },
 ): ShardMemory => {
-  const { copiedAsMaster: known, isWritable: _, wasPrimary, ...shard } = rememberShard(memory, reading, now);
-  const isFed =
+  const {
+    copiedAsMaster: previousCopiedAsMaster,
+    isWritable: _,
+    wasPrimary,
+    ...shard
+  } = rememberShard(memory, reading, now);
+  const isReplicating =
     isCopy && memory !== undefined && heartbeatAdvanced(memory, reading) && hasAdvanced(memory, reading, now);
-  const copiedAsMaster = reading.role === 'master' && isFed ? shard.stream : known;
+  const copiedAsMaster = reading.role === 'master' && isReplicating ? shard.stream : previousCopiedAsMaster;
   const node = { ...shard, ...(copiedAsMaster !== undefined && reading.role !== 'slave' && { copiedAsMaster }) };
-  const isDemoted = reading.role === 'slave' || isFed;
+  const isDemoted = reading.role === 'slave' || isReplicating;
   return {
     ...node,
     ...(isWritable(node, reading) && { isWritable: true }),

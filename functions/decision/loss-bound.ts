@@ -1,9 +1,9 @@
 import type { Intent, ShardMemory } from '../contract/journal.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { localShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { localShards } from '../state/own-region.ts';
-import { failedFrom, servedAfter } from './client-alarms.ts';
-import { lostRunMs, memoryOf, probeIntervalMs } from './heartbeat.ts';
+import { firstFailureTime, lastAvailableTime } from './client-alarms.ts';
+import { findShardMemory, missedInvocationMs, probeIntervalMs } from './heartbeat.ts';
 import { quietWindowMs } from './replication.ts';
 
 /**
@@ -30,9 +30,10 @@ export const recoveryPoint = (observation: Observation): number | undefined => {
 const hasOwnHeartbeat = ({ touch, probe, incident }: Observation): boolean =>
   localShards(touch).some((shard) => {
     const { heartbeat } = shard;
-    const beatAt = memoryOf(probe, shard)?.beatAt ?? Number.NEGATIVE_INFINITY;
+    const beatAt = findShardMemory(probe, shard)?.beatAt ?? Number.NEGATIVE_INFINITY;
     return (
-      heartbeat !== undefined && (heartbeat.writtenAt <= beatAt || isOfCutover(heartbeat.writtenAt, incident.intent))
+      heartbeat !== undefined &&
+      (heartbeat.writtenAt <= beatAt || isCutoverHeartbeat(heartbeat.writtenAt, incident.intent))
     );
   });
 
@@ -43,7 +44,7 @@ const cutoverMs = 120_000;
  * Whether a heartbeat was written by the run itself. A promotion may be reversed before `Probe` has written a heartbeat
  * in this Region.
  */
-const isOfCutover = (writtenAt: number, intent: Intent | undefined): boolean =>
+const isCutoverHeartbeat = (writtenAt: number, intent: Intent | undefined): boolean =>
   intent?.publishedAt !== undefined &&
   intent.kind === 'promote' &&
   writtenAt >= Date.parse(intent.publishedAt) &&
@@ -56,7 +57,7 @@ const isOfCutover = (writtenAt: number, intent: Intent | undefined): boolean =>
 export const unwritableMs = (observation: Observation): number => {
   const point = recoveryPoint(observation);
   const exposedFrom = localShards(observation.touch).flatMap((shard) =>
-    shard.heartbeat ? shard.heartbeat.writtenAt + withoutWritesMs(memoryOf(observation.probe, shard)) : [],
+    shard.heartbeat ? shard.heartbeat.writtenAt + shardUnwritableMs(findShardMemory(observation.probe, shard)) : [],
   );
   return point === undefined ? 0 : Math.min(...exposedFrom) - point;
 };
@@ -64,7 +65,7 @@ export const unwritableMs = (observation: Observation): number => {
 const hasHeartbeat = (shard: ShardMemory): shard is ShardMemory & { heartbeatMovedAt: number } =>
   shard.heartbeatMovedAt !== undefined;
 
-const withoutWritesMs = (shard: ShardMemory | undefined): number =>
+const shardUnwritableMs = (shard: ShardMemory | undefined): number =>
   shard?.unwritable ? shard.unwritable.to - shard.unwritable.from : 0;
 
 /** How long replication must be stalled before it counts as an outage, in milliseconds. */
@@ -98,34 +99,37 @@ export const lossBound = (observation: Observation): Loss | undefined => {
   if (probe?.lastDelayMs === undefined || probe.shards.length === 0 || !probe.shards.every(hasHeartbeat))
     return undefined;
   if (hasOwnHeartbeat(observation)) return undefined;
-  const oneRunMs = lostRunMs(probeIntervalMs(observation.datastore));
+  const oneInvocationMs = missedInvocationMs(probeIntervalMs(observation.datastore));
   // The heartbeats are written by `Probe` in the primary Region, which may miss one invocation. An advancing offset
   // then shows that data was still arriving. After more than one missed invocation, the delay of that data is unknown.
   const movedAt = Math.min(
     ...probe.shards.map((shard) => {
       const { heartbeatMovedAt, offsetMovedAt = 0 } = shard;
-      return Math.max(heartbeatMovedAt, Math.min(offsetMovedAt, heartbeatMovedAt + oneRunMs)) + withoutWritesMs(shard);
+      return (
+        Math.max(heartbeatMovedAt, Math.min(offsetMovedAt, heartbeatMovedAt + oneInvocationMs)) +
+        shardUnwritableMs(shard)
+      );
     }),
   );
   // While some shards were not accepting writes, the other shards were reachable.
-  const partlyAt = probe.shards.map(({ unwritable }) => unwritable?.to ?? 0);
+  const partlyReachedAt = probe.shards.map(({ unwritable }) => unwritable?.to ?? 0);
   const wroteAt = valueIfAnswered(touch)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
-  const reachedAt = Math.max(wroteAt, ...partlyAt);
-  const reachedMs = beyond(stallWindowMs(observation), reachedAt - movedAt);
+  const reachedAt = Math.max(wroteAt, ...partlyReachedAt);
+  const reachedMs = aboveLimit(stallWindowMs(observation), reachedAt - movedAt);
   // If this Region ran no checks for a while, for example because it was down itself, the primary may have served
   // clients until they started failing or until it was found to be down.
-  const pauseMs = Math.max(stallWindowMs(observation), oneRunMs);
-  const failedAt = failedFrom(observation, movedAt);
+  const pauseMs = Math.max(stallWindowMs(observation), oneInvocationMs);
+  const failedAt = firstFailureTime(observation, movedAt);
   const goneAt = Math.min(probe.badSince ?? readAt, failedAt ?? Number.POSITIVE_INFINITY);
   const untestedMs = failedAt === undefined ? (probe.untestedMs ?? 0) : 0;
   const isStale = probe.shards.some((shard) => goneAt - (shard.readAt ?? goneAt) > pauseMs);
   if (isStale || untestedMs > pauseMs) return undefined;
-  const unseenMs = beyond(pauseMs, goneAt + untestedMs - movedAt);
+  const unseenMs = aboveLimit(pauseMs, goneAt + untestedMs - movedAt);
   const served = servedMs(observation, movedAt);
   // `lastDelayMs` comes from the shards whose heartbeat arrived last. Another shard may be much further behind.
   const delayMs = Math.max(
     probe.lastDelayMs,
-    beyond(probe.lastDelayMs + oneRunMs, largestDelayMs(observation, goneAt)),
+    aboveLimit(probe.lastDelayMs + oneInvocationMs, largestDelayMs(observation, goneAt)),
   );
   const seenMs = Math.max(reachedMs, served.beforeMs, served.nowMs);
   const assumedMs = (probe.assumedDelayMs ?? 0) + Math.max(0, unseenMs - seenMs);
@@ -145,16 +149,16 @@ const largestDelayMs = ({ probe, touch }: Observation, goneAt: number): number =
   Math.max(
     0,
     ...localShards(touch).map((shard) => {
-      const arrivedAt = memoryOf(probe, shard)?.heartbeatMovedAt;
+      const arrivedAt = findShardMemory(probe, shard)?.heartbeatMovedAt;
       return shard.heartbeat && arrivedAt ? Math.min(arrivedAt, goneAt) - shard.heartbeat.writtenAt : 0;
     }),
   );
 
 /** Returns `ms` if it exceeds the limit, or 0 otherwise, because shorter times are normal in any outage. */
-const beyond = (limitMs: number, ms: number): number => (ms > limitMs ? ms : 0);
+const aboveLimit = (limitMs: number, ms: number): number => (ms > limitMs ? ms : 0);
 
 /** In an outage, a client alarm changes state within this time. */
-const alarmLateMs = 180_000;
+const alarmDelayMs = 180_000;
 
 /**
  * Returns how long clients could still write after replication had stopped. Clients notice an outage late, because they
@@ -162,7 +166,11 @@ const alarmLateMs = 180_000;
  * policy's `lossLimit`. For an alarm that is still OK, the limit is three minutes higher.
  */
 const servedMs = (observation: Observation, since: number): { beforeMs: number; nowMs: number } => {
-  const clientsLateMs = Math.max(stallWindowMs(observation), observation.datastore.policy.lossLimit * 1000);
-  const gapMs = (verdict: 'down' | 'up'): number => (servedAfter(observation, { since, verdict }) ?? since) - since;
-  return { beforeMs: beyond(clientsLateMs, gapMs('down')), nowMs: beyond(clientsLateMs + alarmLateMs, gapMs('up')) };
+  const clientDelayMs = Math.max(stallWindowMs(observation), observation.datastore.policy.lossLimit * 1000);
+  const gapMs = (verdict: 'down' | 'up'): number =>
+    (lastAvailableTime(observation, { since, verdict }) ?? since) - since;
+  return {
+    beforeMs: aboveLimit(clientDelayMs, gapMs('down')),
+    nowMs: aboveLimit(clientDelayMs + alarmDelayMs, gapMs('up')),
+  };
 };

@@ -1,14 +1,14 @@
 import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
-import type { ShardReading, TestWrite, TouchAnswer } from '../contract/touch.ts';
+import type { ShardReading, TestWrite, TouchResponse } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { isLoginRefusal } from '../shared/redis-errors.ts';
+import { isAuthError } from '../shared/redis-errors.ts';
 import { dayMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import {
-  cameSince,
+  findShardMemory,
+  hasDataArrivedSince,
   hasMoved,
   lastMovedAt,
-  memoryOf,
   probeIntervalMs,
   rememberDelay,
   rememberNode,
@@ -38,7 +38,7 @@ export const rememberCheck = (
   check: {
     readonly datastore: string;
     readonly role: ProbeMemory['role'];
-    readonly answer: TouchAnswer | undefined;
+    readonly answer: TouchResponse | undefined;
     readonly at: number;
     /** The check interval, according to the profile. */
     readonly intervalMs: number;
@@ -49,21 +49,21 @@ export const rememberCheck = (
   const shards = answer?.local?.shards ?? [];
   const primaryReachedAt = answer?.remote?.wrote ? at : before?.primaryReachedAt;
   const wasDelegated = answer?.remote?.wrote ? answer.remote.delegatedTo !== undefined : before?.wasDelegated;
-  const verdict = role === 'SECONDARY' ? verdictOf(before, check) : role === 'PRIMARY' ? 'good' : 'unknown';
+  const verdict = role === 'SECONDARY' ? classifyCheck(before, check) : role === 'PRIMARY' ? 'good' : 'unknown';
   const isUnbroken = before !== undefined && isSameStreak(at - before.lookedAt, intervalMs);
   const streak = isUnbroken && before.badSince !== undefined ? before : undefined;
   const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasPathOpen(before, intervalMs);
-  const begins = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
-  const badSince = verdict === 'good' ? undefined : (streak?.badSince ?? (begins ? at : undefined));
+  const startsSeries = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
+  const badSince = verdict === 'good' ? undefined : (streak?.badSince ?? (startsSeries ? at : undefined));
   const stoppedSince = before?.stoppedSince ?? badSince;
-  const untestedMs = streak ? (streak.untestedMs ?? 0) + (wasTried(answer?.remote) ? 0 : at - streak.lookedAt) : 0;
+  const untestedMs = streak ? (streak.untestedMs ?? 0) + (wasAttempted(answer?.remote) ? 0 : at - streak.lookedAt) : 0;
   return {
     datastore,
     lookedAt: at,
     role,
     shards:
       shards.length > 0
-        ? shards.map((shard) => withTestWrite(nodeAfter(before, shard, check), check))
+        ? shards.map((shard) => withTestWrite(updateNodeMemory(before, shard, check), check))
         : (before?.shards ?? []),
     ...(before && rememberDelay(before, shards, check)),
     ...(primaryReachedAt !== undefined && { primaryReachedAt }),
@@ -85,26 +85,26 @@ const withRole = (probe: ProbeMemory, role: ProbeMemory['role']): ProbeMemory =>
   })),
 });
 
-const nodeAfter = (
+const updateNodeMemory = (
   before: ProbeMemory | undefined,
   shard: ShardReading,
   { role, at }: { readonly role: ProbeMemory['role']; readonly at: number },
 ): ShardMemory => {
-  const memory = memoryOf(before, shard);
+  const memory = findShardMemory(before, shard);
   // If the previous check did not read an old primary, the last heartbeat that it wrote itself may look new.
-  const mayBeOwn = memory?.wasPrimary && memory.readAt !== before?.lookedAt;
-  const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY' && !mayBeOwn;
+  const mayBeLocal = memory?.wasPrimary && memory.readAt !== before?.lookedAt;
+  const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY' && !mayBeLocal;
   return rememberNode(memory, shard, { now: at, isCopy });
 };
 
 /** A delegated write counts as attempted even if the other Region did not respond. */
-const wasTried = (write: TestWrite | undefined): boolean =>
+const wasAttempted = (write: TestWrite | undefined): boolean =>
   write !== undefined && (write.reach !== 'unknown' || write.delegatedTo !== undefined);
 
 /** Whether the primary accepted the test write, or responded in a way that does not rule out its clients' writes. */
 const mayServe = (write: TestWrite | undefined): boolean =>
   write !== undefined &&
-  (write.wrote || isLoginRefusal(write.refusal) || (write.reach === 'alive' && write.cutShort === 'working'));
+  (write.wrote || isAuthError(write.refusal) || (write.reach === 'alive' && write.cutShort === 'working'));
 
 /**
  * Tracks the series of checks in which a shard of the primary did not accept a test write. The series ends if the shard
@@ -113,7 +113,7 @@ const mayServe = (write: TestWrite | undefined): boolean =>
  */
 const withTestWrite = (
   { unwritable: before, ...shard }: ShardMemory,
-  { answer, at, intervalMs }: { answer: TouchAnswer | undefined; at: number; intervalMs: number },
+  { answer, at, intervalMs }: { answer: TouchResponse | undefined; at: number; intervalMs: number },
 ): ShardMemory => {
   const { reach, unwritable = [] } = answer?.remote ?? {};
   const open = shard.heartbeatMovedAt === at ? undefined : before;
@@ -125,26 +125,26 @@ const withTestWrite = (
 
 /** Whether the primary responded to the last check's test write, even if it did not accept the write. */
 export const hasReached = (probe: ProbeMemory): boolean =>
-  probe.primaryReachedAt === probe.lookedAt || wasRefused(probe);
+  probe.primaryReachedAt === probe.lookedAt || wasWriteRejected(probe);
 
 /** Whether the last check found a shard of the primary that did not accept the test write. */
-export const wasRefused = ({ shards, lookedAt }: ProbeMemory): boolean =>
+export const wasWriteRejected = ({ shards, lookedAt }: ProbeMemory): boolean =>
   shards.some(({ unwritable }) => unwritable?.to === lookedAt);
 
 /** Whether a shard of the primary did not accept a test write, and has not been shown to accept writes since. */
 export const hasUnwritableShard = (probe: ProbeMemory | undefined): boolean =>
   probe?.shards.some(({ unwritable }) => unwritable !== undefined) ?? false;
 
-const verdictOf = (
+const classifyCheck = (
   before: ProbeMemory | undefined,
-  { answer, at }: { readonly answer: TouchAnswer | undefined; readonly at: number },
+  { answer, at }: { readonly answer: TouchResponse | undefined; readonly at: number },
 ): 'good' | 'bad' | 'unknown' => {
   if (mayServe(answer?.remote)) return 'good';
   const shards = answer?.local?.shards ?? [];
   if (!before || shards.length === 0 || answer?.local?.reach !== 'alive') return 'unknown';
   const seen = shards.map((shard) => {
-    const memory = memoryOf(before, shard);
-    if (!memory || cameSince(memory, shard, { now: at, since: before.badSince })) return 'good';
+    const memory = findShardMemory(before, shard);
+    if (!memory || hasDataArrivedSince(memory, shard, { now: at, since: before.badSince })) return 'good';
     const isUnread = shard.heartbeat === undefined && shard.offset === undefined;
     return isUnread || hasMoved(memory, shard, at) ? 'unknown' : 'bad';
   });
@@ -179,7 +179,7 @@ export const wasPathOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeM
  * from `Probe` or from the run itself (`before`), which checks more often. Undefined if this check shows that data
  * arrived or that the primary may be serving clients.
  */
-export const badSinceOf = (
+export const computeBadSince = (
   observation: ProbeReading & Pick<Observation, 'readFrom' | 'touch'>,
   before: number | undefined,
 ): number | undefined => {
@@ -188,17 +188,19 @@ export const badSinceOf = (
   if (mayServe(seen?.remote) || !probe) return undefined;
   const shards = seen?.local?.shards ?? [];
   const isMoving = shards.some((shard) => {
-    const memory = memoryOf(probe, shard);
-    return memory !== undefined && cameSince(memory, shard, { now: observation.readAt, since: probe.badSince });
+    const memory = findShardMemory(probe, shard);
+    return (
+      memory !== undefined && hasDataArrivedSince(memory, shard, { now: observation.readAt, since: probe.badSince })
+    );
   });
   if (isMoving) return undefined;
-  const lastSign = Math.max(probe.primaryReachedAt ?? 0, lastMovedAt(probe));
-  const own = before !== undefined && before >= lastSign ? before : undefined;
+  const lastAliveAt = Math.max(probe.primaryReachedAt ?? 0, lastMovedAt(probe));
+  const runBadSince = before !== undefined && before >= lastAliveAt ? before : undefined;
   // The primary was reachable before but is not now. That makes this check bad, even if `Probe` has not had a bad check
   // yet.
   const intervalMs = probeIntervalMs(observation.datastore);
   const isCutOff = wasPathOpen(probe, intervalMs) && shards.length > 0 && seen?.remote?.reach === 'unreachable';
-  return earliest(probe.badSince, own) ?? (isCutOff ? observation.readFrom : undefined);
+  return earliest(probe.badSince, runBadSince) ?? (isCutOff ? observation.readFrom : undefined);
 };
 
 const earliest = (one: number | undefined, other: number | undefined): number | undefined =>

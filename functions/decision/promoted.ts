@@ -16,7 +16,7 @@ import type { CallResult, GroupView } from '../views.ts';
 export const maxPromotionMs = hourMs;
 
 /** Returns the intent in a Region's journal, unless the Region has since copied a higher epoch. */
-export const newestIntent = ({ intent, epoch }: Incident): Intent | undefined =>
+export const latestIntent = ({ intent, epoch }: Incident): Intent | undefined =>
   sameEpoch(intent?.epoch, epoch) ? intent : undefined;
 
 /** Whether a promotion was requested, and is not yet known to have completed or to have had no effect. */
@@ -52,35 +52,35 @@ export const mayLag = (view: GroupView | undefined, intent: Intent | undefined, 
 };
 
 /**
- * The context for interpreting a view. `takesWrites` means that every shard in the intent's Region has just accepted a
+ * The context for interpreting a view. `acceptsWrites` means that every shard in the intent's Region has just accepted a
  * write.
  */
-interface Beside {
+interface PromotionContext {
   readonly intent: Intent | undefined;
-  readonly takesWrites: boolean;
+  readonly acceptsWrites: boolean;
   readonly now: number;
 }
 
 /** Whether the intent's Region is the primary, although this view does not report that yet. */
-export const isAhead = (view: GroupView | undefined, { intent, takesWrites, now }: Beside): boolean =>
-  mayLag(view, intent, now) && (takesWrites || awaitsRoles(intent));
+export const isAhead = (view: GroupView | undefined, { intent, acceptsWrites, now }: PromotionContext): boolean =>
+  mayLag(view, intent, now) && (acceptsWrites || awaitsRoles(intent));
 
 /**
  * Returns a view with the actual roles. A Region always reads the roles this way when it evaluates its own promotion.
  */
-export const withTrueRoles = (group: CallResult<GroupView>, beside: Beside): CallResult<GroupView> => {
+export const withActualRoles = (group: CallResult<GroupView>, context: PromotionContext): CallResult<GroupView> => {
   const view = valueIfAnswered(group);
-  if (!view || !isAhead(view, beside)) return group;
+  if (!view || !isAhead(view, context)) return group;
   const members = view.members.map((member) => ({
     ...member,
-    role: member.region === beside.intent?.to ? 'PRIMARY' : 'SECONDARY',
+    role: member.region === context.intent?.to ? 'PRIMARY' : 'SECONDARY',
   }));
   return { outcome: 'answered', value: { ...view, members } };
 };
 
 /** Whether ElastiCache completed the change with a different primary, after the local cache was ahead of the API. */
-export const isUndone = (view: GroupView | undefined, intent: Intent | undefined): boolean =>
+export const isPromotionReverted = (view: GroupView | undefined, intent: Intent | undefined): boolean =>
   awaitsRoles(intent) && view?.status === 'available' && onlyPrimary(view) === intent.from;
 
-export const describeUndone = ({ from, to }: Intent): string =>
+export const describeRevertedPromotion = ({ from, to }: Intent): string =>
   `${to} accepted writes and was published, but ElastiCache completed the change with ${from} as the primary`;

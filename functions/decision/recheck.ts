@@ -6,16 +6,16 @@ import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
-import { sentenceOf } from '../shared/sentence.ts';
-import { inSeconds } from '../shared/time.ts';
+import { toSentence } from '../shared/sentence.ts';
+import { formatUpperBound } from '../shared/time.ts';
 import { epochToOutrank } from '../state/journal-behind.ts';
 import type { Observation, PublishedResult } from '../state/observation.ts';
 import { onlyPrimary } from '../state/roles.ts';
 import type { CallResult, GroupView } from '../views.ts';
 
-type Otherwise = Exclude<Decision['action'], 'promote'>;
+type NonPromotingAction = Exclude<Decision['action'], 'promote'>;
 
-const findings: Readonly<Record<Otherwise, string>> = {
+const findings: Readonly<Record<NonPromotingAction, string>> = {
   hold: 'ruled out the promotion',
   wait: 'found that it is too early to promote',
   ask: 'found that the promotion requires approval',
@@ -23,14 +23,19 @@ const findings: Readonly<Record<Otherwise, string>> = {
 };
 
 /** Builds the error that stops a run if the final check before the promotion call does not confirm its decision. */
-export const planChanged = (action: Otherwise, { code, reason }: Pick<Decision, 'code' | 'reason'>): PlanChanged => {
-  const isNeedless = action === 'hold' && needless.some((guard) => guard === code);
-  const found = isNeedless ? 'NoLongerNeeded' : code === 'ChangeInProgress' ? code : undefined;
-  return new PlanChanged(withCode(found, `the final check before the call ${findings[action]}. ${sentenceOf(reason)}`));
+export const planChanged = (
+  action: NonPromotingAction,
+  { code, reason }: Pick<Decision, 'code' | 'reason'>,
+): PlanChanged => {
+  const isNoLongerNeeded = action === 'hold' && noLongerNeededGuards.some((guard) => guard === code);
+  const errorCode = isNoLongerNeeded ? 'NoLongerNeeded' : code === 'ChangeInProgress' ? code : undefined;
+  return new PlanChanged(
+    withCode(errorCode, `the final check before the call ${findings[action]}. ${toSentence(reason)}`),
+  );
 };
 
 /** The guards that show that the primary has recovered, or that someone else has promoted this Region. */
-const needless: readonly Guard[] = ['DataStillArriving', 'NotPersistent', 'AlreadyPrimary'];
+const noLongerNeededGuards: readonly Guard[] = ['DataStillArriving', 'NotPersistent', 'AlreadyPrimary'];
 
 /** The maximum age of the evidence at the time of a call, measured from the start of its first read. */
 const evidenceLimitMs = 20_000;
@@ -39,14 +44,14 @@ const evidenceLimitMs = 20_000;
 export const nowIfFresh = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
   const age = now.getTime() - readFrom;
   if (age <= evidenceLimitMs) return now;
-  const message = `the evidence is ${inSeconds(age)} old, and the limit is ${inSeconds(evidenceLimitMs)}`;
+  const message = `the evidence is ${formatUpperBound(age)} old, and the limit is ${formatUpperBound(evidenceLimitMs)}`;
   throw new PlanChanged(withCode('EvidenceTooOld', message));
 };
 
 /**
  * What a competing Region reports about the group, and what it publishes. `from` is the primary that is being replaced.
  */
-export interface RivalReport {
+export interface CompetitorReport {
   readonly rival: Region;
   readonly from: Region;
   readonly group: CallResult<GroupView>;
@@ -57,8 +62,10 @@ export interface RivalReport {
  * Lists the Regions that could take over instead of this one: all members except this Region and the primary that is
  * being replaced.
  */
-export const rivalsOf = ({ here, datastore }: Pick<Observation, 'here' | 'datastore'>, from: Region): Region[] =>
-  Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== from);
+export const listCompetingRegions = (
+  { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
+  from: Region,
+): Region[] => Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== from);
 
 /**
  * Returns the reason why this Region must not be promoted after all: since the evidence was read, the competing Region
@@ -66,9 +73,9 @@ export const rivalsOf = ({ here, datastore }: Pick<Observation, 'here' | 'datast
  * evidence already showed is not counted again, because it was assessed or waived by an operator. A Region that does
  * not respond proves nothing.
  */
-export const overtakenBy = (
+export const checkOvertaken = (
   observation: Observation,
-  { rival, from, group, published }: RivalReport,
+  { rival, from, group, published }: CompetitorReport,
 ): string | undefined => {
   const view = valueIfAnswered(group);
   const before = valueIfAnswered(observation.groups.get(rival));

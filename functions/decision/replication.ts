@@ -4,10 +4,10 @@ import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { durationOf } from '../shared/time.ts';
+import { formatDuration } from '../shared/time.ts';
+import { describeLocalAuthFailure, localShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { localShards, ownLoginRefusal } from '../state/own-region.ts';
-import { hasMoved, isLoading, isWritable, memoryOf, probeIntervalMs } from './heartbeat.ts';
+import { findShardMemory, hasMoved, isLoading, isWritable, probeIntervalMs } from './heartbeat.ts';
 import { isWithinDay } from './probe-history.ts';
 
 /** A replication lag below this value shows that data is arriving, if there is no better evidence. */
@@ -32,13 +32,13 @@ export const assessReplication = (
 ): DataArriving => {
   const { probe, readAt } = observation;
   const shards = localShards(observation.touch);
-  const refusesUs = ownLoginRefusal(observation.touch);
-  const refused = refusesUs && `this Region's cache ${refusesUs}`;
-  if (shards.length === 0) return unknown(refused ?? "this Region's cache could not be read");
+  const authFailure = describeLocalAuthFailure(observation.touch);
+  const authDetail = authFailure && `this Region's cache ${authFailure}`;
+  if (shards.length === 0) return unknown(authDetail ?? "this Region's cache could not be read");
   if (!probe) return unknown('the last Probe check cannot be read');
 
   // If nothing was ever observed to advance, this is `-Infinity`, which is earlier than any time.
-  const lastMovedAt = Math.max(...shards.flatMap((shard) => movesOf(shard, probe, readAt)));
+  const lastMovedAt = Math.max(...shards.flatMap((shard) => progressTimes(shard, probe, readAt)));
   const windowMs = quietWindowMs(observation.datastore);
   if (readAt - lastMovedAt <= windowMs) {
     const arriving = { verdict: 'arriving', lastMovedAt } as const;
@@ -48,18 +48,18 @@ export const assessReplication = (
         detail: `the last data arrived ${Math.max(0, Math.round((readAt - lastMovedAt) / 1000))} s ago`,
       };
     // If the last check is old, it is unknown when the data arrived. It is treated as new, which delays a promotion.
-    const detail = `Probe has not run a check for ${durationOf(readAt - probe.lookedAt)}, and data arrived at some point since then`;
+    const detail = `Probe has not run a check for ${formatDuration(readAt - probe.lookedAt)}, and data arrived at some point since then`;
     return { ...arriving, isUndated: true, detail };
   }
 
-  const doubt = shards
-    .map((shard) => doubtAbout(shard, { ...observation, probe }))
+  const missingProof = shards
+    .map((shard) => findMissingProof(shard, { ...observation, probe }))
     .find((reason) => reason !== undefined);
   const lag = valueIfAnswered(observation.replicationLag);
-  if (doubt !== undefined && lag !== undefined && lag < lowLagSeconds)
+  if (missingProof !== undefined && lag !== undefined && lag < lowLagSeconds)
     return { verdict: 'arriving', detail: `GlobalDatastoreReplicationLag is ${lag} s` };
-  if (doubt !== undefined) return unknown(refused ?? doubt);
-  return { verdict: 'stopped', lastMovedAt, detail: `no data has arrived for ${durationOf(readAt - lastMovedAt)}` };
+  if (missingProof !== undefined) return unknown(authDetail ?? missingProof);
+  return { verdict: 'stopped', lastMovedAt, detail: `no data has arrived for ${formatDuration(readAt - lastMovedAt)}` };
 };
 
 const unknown = (detail: string): DataArriving => ({ verdict: 'unknown', detail });
@@ -68,7 +68,7 @@ const unknown = (detail: string): DataArriving => ({ verdict: 'unknown', detail 
  * During a full resync, neither the heartbeat nor the offset advances, although the primary is alive. Undefined if no
  * shard is resyncing.
  */
-export const copyArriving = ({ touch }: Pick<Observation, 'touch'>): DataArriving | undefined =>
+export const assessFullResync = ({ touch }: Pick<Observation, 'touch'>): DataArriving | undefined =>
   valueIfAnswered(touch)?.local?.shards.some(({ copying }) => copying)
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
@@ -100,11 +100,12 @@ export const isLoadingAfterStop = ({
 
 /** Whether any node in this Region accepts writes, regardless of the role that ElastiCache reports. */
 export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
-  localShards(touch).some((shard) => isWritable(memoryOf(probe, shard), shard));
+  localShards(touch).some((shard) => isWritable(findShardMemory(probe, shard), shard));
 
 /** Whether every shard in this Region accepts writes, regardless of the role that ElastiCache reports. */
 export const isEveryShardWritable = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
-  hasWritableNode({ touch, probe }) && localShards(touch).every((shard) => isWritable(memoryOf(probe, shard), shard));
+  hasWritableNode({ touch, probe }) &&
+  localShards(touch).every((shard) => isWritable(findShardMemory(probe, shard), shard));
 
 /**
  * Adjusts the verdict for a Region that has a writable node but is not reported as PRIMARY, for example during its
@@ -116,18 +117,18 @@ export const discountLocalWrites = (data: DataArriving, here: Region): DataArriv
     : data;
 
 /** Returns the last times that the shard's heartbeat and offset advanced, including this check. */
-const movesOf = (shard: ShardReading, probe: ProbeMemory, readAt: number): number[] => {
-  const memory = memoryOf(probe, shard);
+const progressTimes = (shard: ShardReading, probe: ProbeMemory, readAt: number): number[] => {
+  const memory = findShardMemory(probe, shard);
   if (!memory) return [];
   if (hasMoved(memory, shard, readAt)) return [readAt];
   return [memory.heartbeatMovedAt, memory.offsetMovedAt].flatMap((time) => time ?? []);
 };
 
-const doubtAbout = (
+const findMissingProof = (
   shard: ShardReading,
   facts: Pick<Observation, 'datastore' | 'readAt'> & { readonly probe: ProbeMemory },
 ): string | undefined => {
-  const memory = memoryOf(facts.probe, shard);
+  const memory = findShardMemory(facts.probe, shard);
   if (!shard.heartbeat || !memory) return `no heartbeat can be read on shard ${shard.shard}`;
   if (!isWithinDay(memory.heartbeatMovedAt, facts))
     return `the heartbeat on shard ${shard.shard} has not advanced in the last day`;
@@ -141,16 +142,16 @@ const doubtAbout = (
  * nothing.
  */
 export const isOffsetKnown = (shard: ShardReading, probe: ProbeMemory | undefined): boolean =>
-  shard.offset !== undefined && memoryOf(probe, shard)?.offsetMovedAt !== undefined;
+  shard.offset !== undefined && findShardMemory(probe, shard)?.offsetMovedAt !== undefined;
 
 /** The longest time that `PromoteRegion` itself waits for an outage to last long enough. */
-export const maxMissingMs = 10_000;
+export const maxPersistenceWaitMs = 10_000;
 
 /**
  * Returns how much longer the outage must last before it counts, in milliseconds. Infinite if the latest check was not
  * bad.
  */
-export const missingMs = (
+export const remainingPersistenceMs = (
   { badSince, dataArriving }: Evidence,
   datastore: Pick<Datastore, 'policy' | 'profile'>,
   now: number,

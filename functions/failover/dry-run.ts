@@ -1,19 +1,19 @@
 import type { PlannedCall, Run } from '../contract/execution.ts';
 import { names, redisKeys } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { takeoverOf } from '../contract/takeover.ts';
+import { getTakeover } from '../contract/takeover.ts';
 import type { MemberView } from '../ports.ts';
 import { nextAnnouncement } from '../publication/announcement.ts';
-import type { PlannedDns } from '../publication/cannot-follow.ts';
-import { dnsClientsIn } from '../publication/dns-clients.ts';
-import { wrongEndpoint } from '../publication/flag.ts';
+import type { PlannedDns } from '../publication/dns-blockers.ts';
+import { observeDnsClients } from '../publication/dns-clients.ts';
+import { checkTakeoverEndpoint } from '../publication/flag.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { formatEpoch } from '../shared/epoch.ts';
-import { epochOfRun } from '../state/next-epoch.ts';
+import { getAnnouncement } from '../state/local-region.ts';
+import { chooseRunEpoch } from '../state/next-epoch.ts';
 import type { Observation } from '../state/observation.ts';
-import { announcementIn } from '../state/own-region.ts';
-import { canonical, isEncrypted, publishedOf } from '../state/published-parameter.ts';
-import { primaryIn } from '../state/roles.ts';
+import { buildPublishedEndpoint, canonicalJson, isEncrypted } from '../state/published-parameter.ts';
+import { getReportedPrimary } from '../state/roles.ts';
 
 /** Lists each call that a run would send now to promote this Region, with the value before and after. */
 export const planCalls = (
@@ -23,12 +23,12 @@ export const planCalls = (
     mode: 'dry-run',
   },
 ): PlannedCall[] => [
-  ...(mode === 'switchover' ? holdingBack(observation, fence) : []),
-  ...promotion(observation),
-  ...(mode === 'switchover' ? [] : lastResort(observation)),
-  ...publication(observation, { mode, override }),
-  ...announcement(observation, override),
-  ...dnsRecord(observation, record),
+  ...(mode === 'switchover' ? planFence(observation, fence) : []),
+  ...planPromotion(observation),
+  ...(mode === 'switchover' ? [] : planSeparation(observation)),
+  ...planPublication(observation, { mode, override }),
+  ...planAnnouncement(observation, override),
+  ...planDnsChange(observation, record),
   ...plannedFlag(observation),
 ];
 
@@ -36,9 +36,9 @@ export const planCalls = (
  * Operators must know in advance that clients will have to wait. AWS does not guarantee a duration. See
  * docs/measurements.md#promotion.
  */
-const holdingBack = (observation: Observation, isFenced: boolean): PlannedCall[] => {
+const planFence = (observation: Observation, isFenced: boolean): PlannedCall[] => {
   const { here, name, datastore } = observation;
-  const primary = primaryIn(observation.groups.get(here)) ?? 'the primary Region';
+  const primary = getReportedPrimary(observation.groups.get(here)) ?? 'the primary Region';
   return [
     {
       call: `lambda:Invoke ${names.fenceCache(name)} in ${primary}`,
@@ -50,8 +50,8 @@ const holdingBack = (observation: Observation, isFenced: boolean): PlannedCall[]
   ];
 };
 
-const promotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
-  const primary = primaryIn(groups.get(here));
+const planPromotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
+  const primary = getReportedPrimary(groups.get(here));
   if (primary === here) return [];
   return [
     {
@@ -66,9 +66,9 @@ const promotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
  * Only listed if the policy allows separation. A separation is never planned: it is only an option after a failed
  * promotion.
  */
-const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => {
+const planSeparation = ({ here, groups, datastore }: Observation): PlannedCall[] => {
   const { policy, globalReplicationGroupId, replicationGroups } = datastore;
-  if (policy.separation !== 'approve' || primaryIn(groups.get(here)) === here) return [];
+  if (policy.separation !== 'approve' || getReportedPrimary(groups.get(here)) === here) return [];
   return [
     {
       call: `elasticache:DisassociateGlobalReplicationGroup ${globalReplicationGroupId} in ${here}`,
@@ -87,12 +87,15 @@ export const plannedParameter = (
   { member, override = [] }: { readonly member: MemberView; readonly override?: Run['override'] },
 ): PublishedEndpoint => {
   const { here, name, datastore } = observation;
-  const epoch = epochOfRun(observation, override);
+  const epoch = chooseRunEpoch(observation, override);
   const { tls } = datastore.access;
-  return publishedOf(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
+  return buildPublishedEndpoint(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
 };
 
-const publication = (observation: Observation, { mode, override }: Pick<Run, 'mode' | 'override'>): PlannedCall[] => {
+const planPublication = (
+  observation: Observation,
+  { mode, override }: Pick<Run, 'mode' | 'override'>,
+): PlannedCall[] => {
   const { here, name, published } = observation;
   const member = valueIfAnswered(observation.member);
   const before = published.get(here);
@@ -100,11 +103,11 @@ const publication = (observation: Observation, { mode, override }: Pick<Run, 'mo
   return [
     {
       call: `ssm:PutParameter ${names.endpointParameter(name)} in ${here}`,
-      before: !before ? 'absent' : before.outcome === 'answered' ? shown(before.value) : before.detail,
+      before: !before ? 'absent' : before.outcome === 'answered' ? formatParameter(before.value) : before.detail,
       after: isEncrypted(before)
         ? 'nothing: delete the parameter so that it is recreated as a String'
-        : planned(() => {
-            const parameter = canonical(plannedParameter(observation, { member, override }));
+        : valueOrError(() => {
+            const parameter = canonicalJson(plannedParameter(observation, { member, override }));
             return mode === 'switchover' ? parameter : `${parameter} with promotedAt set to the time of the call`;
           }),
     },
@@ -112,11 +115,11 @@ const publication = (observation: Observation, { mode, override }: Pick<Run, 'mo
 };
 
 /** The key is only read if `announcePrimary` is set. */
-const announcement = (observation: Observation, override: Run['override']): PlannedCall[] => {
-  const [found, member] = [announcementIn(observation.touch), valueIfAnswered(observation.member)];
+const planAnnouncement = (observation: Observation, override: Run['override']): PlannedCall[] => {
+  const [found, member] = [getAnnouncement(observation.touch), valueIfAnswered(observation.member)];
   if (!found || !member) return [];
   const before = found.epoch ? formatEpoch(found.epoch) : 'no epoch';
-  const after = planned(() => {
+  const after = valueOrError(() => {
     const next = nextAnnouncement(found, {
       published: plannedParameter(observation, { member, override }).epoch,
       isCertain: true,
@@ -127,10 +130,11 @@ const announcement = (observation: Observation, override: Run['override']): Plan
   return [{ call: `redis:SET ${redisKeys.primary} in ${observation.here}`, before, after }];
 };
 
-const shown = (parameter: PublishedEndpoint | undefined): string => (parameter ? canonical(parameter) : 'absent');
+const formatParameter = (parameter: PublishedEndpoint | undefined): string =>
+  parameter ? canonicalJson(parameter) : 'absent';
 
 /** An error that would prevent the call becomes part of the plan. */
-const planned = (value: () => string): string => {
+const valueOrError = (value: () => string): string => {
   try {
     return value();
   } catch (error) {
@@ -138,10 +142,10 @@ const planned = (value: () => string): string => {
   }
 };
 
-const dnsRecord = ({ datastore: { dns }, member }: Observation, record: PlannedDns): PlannedCall[] => {
-  const own = valueIfAnswered(member);
-  if (dns === 'none' || !own) return [];
-  const target = (own.cluster ? own.configuration : own.primary) ?? 'no endpoint is known';
+const planDnsChange = ({ datastore: { dns }, member }: Observation, record: PlannedDns): PlannedCall[] => {
+  const localMember = valueIfAnswered(member);
+  if (dns === 'none' || !localMember) return [];
+  const target = (localMember.cluster ? localMember.configuration : localMember.primary) ?? 'no endpoint is known';
   return [
     {
       call: `route53:ChangeResourceRecordSets ${dns.record} in ${dns.zone}`,
@@ -156,14 +160,21 @@ const dnsRecord = ({ datastore: { dns }, member }: Observation, record: PlannedD
  */
 export const plannedFlag = (observation: Observation): PlannedCall[] => {
   const { here, name, datastore, member } = observation;
-  const takeover = takeoverOf(datastore);
+  const takeover = getTakeover(datastore);
   if (!takeover || member.outcome !== 'answered') return [];
-  const isSeen = dnsClientsIn(observation)?.takeover?.isFlagSeen;
-  const before = `${takeover.name} ${isSeen ? `points to ${takeover.region} because of the takeover flag` : 'follows the DNS record'}`;
+  const isFlagActive = observeDnsClients(observation)?.takeover?.isFlagSeen;
+  const before = `${takeover.name} ${isFlagActive ? `points to ${takeover.region} because of the takeover flag` : 'follows the DNS record'}`;
   const flag = `the flag ${name} in ${takeover.region}`;
   const deleted = `${takeover.name} follows the DNS record once Reconcile in ${takeover.region} has detected the new roles`;
-  if (takeover.region !== here) return isSeen ? [{ call: `s3:DeleteObject ${flag}`, before, after: deleted }] : [];
-  const wrong = wrongEndpoint(takeover, member.value);
+  if (takeover.region !== here)
+    return isFlagActive ? [{ call: `s3:DeleteObject ${flag}`, before, after: deleted }] : [];
+  const endpointProblem = checkTakeoverEndpoint(takeover, member.value);
   const after = `only if the DNS record cannot be changed: ${takeover.name} points to ${takeover.endpoint}`;
-  return [{ call: `s3:PutObject ${flag}`, before, after: wrong === undefined ? after : `nothing: ${wrong}` }];
+  return [
+    {
+      call: `s3:PutObject ${flag}`,
+      before,
+      after: endpointProblem === undefined ? after : `nothing: ${endpointProblem}`,
+    },
+  ];
 };

@@ -3,14 +3,17 @@ import type { Evidence } from '../contract/evidence.ts';
 import { HoldName, isDryRun, type Outcome } from '../contract/execution.ts';
 import type { Fence } from '../contract/fence.ts';
 import type { ExpectedLoss } from '../contract/journal.ts';
-import { anonymous, filledIn } from '../contract/placeholders.ts';
-import { lastCheckOf, type RunState } from '../contract/run-state.ts';
-import { expectedLoss, maxUnseenMs } from '../decision/data-loss.ts';
+import { anonymousApprover, filledIn } from '../contract/placeholders.ts';
+import { getLastPromotionCheck, type RunState } from '../contract/run-state.ts';
+import { expectedLoss, maxUnobservedMs } from '../decision/data-loss.ts';
 import { describeCaught } from '../shared/errors.ts';
-import { overrideOf, overrideOfSwitchover } from './override.ts';
+import { buildOverrideInput, buildSwitchoverOverride } from './override.ts';
 
 /** Builds the outcome of a run that did not fail. Pure: the same state always produces the same outcome. */
-export const outcomeOf = (state: RunState, { region, closedAt }: { region: string; closedAt: string }): Outcome => {
+export const buildRunOutcome = (
+  state: RunState,
+  { region, closedAt }: { region: string; closedAt: string },
+): Outcome => {
   const { run, assessment, check, verification } = state;
   const base = {
     datastore: run.datastore,
@@ -19,9 +22,9 @@ export const outcomeOf = (state: RunState, { region, closedAt }: { region: strin
     degraded: verification?.differences ?? [],
     // If the run waited and then proceeded, its guards no longer applied.
     objections: verification && assessment?.decision.action === 'wait' ? [] : (assessment?.decision.objections ?? []),
-    ...byPeople(state),
+    ...operatorInput(state),
   };
-  if (verification && check) return promoted(state, { ...base, epoch: check.epoch });
+  if (verification && check) return buildPromotionOutcome(state, { ...base, epoch: check.epoch });
   if (isDryRun(run) && assessment)
     return {
       ...base,
@@ -44,7 +47,7 @@ export const outcomeOf = (state: RunState, { region, closedAt }: { region: strin
  * Collects the operators' input: waivers, the approval and the automation switch, with names exactly as they were
  * entered.
  */
-const byPeople = ({ assessment, approval, promotion, publication, check, separationApproval }: RunState) => {
+const operatorInput = ({ assessment, approval, promotion, publication, check, separationApproval }: RunState) => {
   const waived = assessment?.decision.waived ?? [];
   const switchNote = assessment?.evidence.switchNote;
   const answer = check?.separated ? separationApproval : approval;
@@ -53,7 +56,7 @@ const byPeople = ({ assessment, approval, promotion, publication, check, separat
   const promotedAt = published && 'record' in published ? published.record.promotedAt : undefined;
   return {
     ...(waived.length > 0 && { waived }),
-    ...(approved && { approvedBy: filledIn(approved.approvedBy) ?? anonymous }),
+    ...(approved && { approvedBy: filledIn(approved.approvedBy) ?? anonymousApprover }),
     ...(switchNote !== undefined && { switchNote }),
     ...(promotedAt !== undefined && { promotedAt }),
   };
@@ -66,9 +69,9 @@ type Base = Pick<Outcome, 'datastore' | 'region' | 'closedAt' | 'degraded' | 'ob
  * verification if a switchover kept waiting for the ElastiCache API, or if `Reconcile` published while a separation
  * request was open.
  */
-export const servedAtOf = (state: Partial<RunState>): string | undefined => {
+export const getWritableAt = (state: Partial<RunState>): string | undefined => {
   if (state.separationError) return state.check?.visibleAt;
-  const check = lastCheckOf(state);
+  const check = getLastPromotionCheck(state);
   return state.run?.mode === 'switchover' && check?.isAhead ? check.visibleAt : state.verification?.verifiedAt;
 };
 
@@ -76,18 +79,19 @@ export const servedAtOf = (state: Partial<RunState>): string | undefined => {
  * Builds the outcome of a switchover. The interruption began when the fence was raised or, without a fence, when
  * ElastiCache was called.
  */
-const switchedOver = (state: RunState, base: Base): Outcome => {
+const buildSwitchoverOutcome = (state: RunState, base: Base): Outcome => {
   const { run, promotion, verification } = state;
-  const servedAt = servedAtOf(state);
+  const servedAt = getWritableAt(state);
   const fence = verification?.fence;
   const since = fence?.raisedAt ?? promotion?.calledAt;
   const from = promotion?.from ?? fence?.region ?? 'the old primary';
-  const doubt = run.fence === false ? 'the request specified that writes should not be paused' : whyUnproven(fence);
-  const point = doubt === undefined || fence?.isMarkLost ? undefined : lossAtCall(state).recoveryPoint;
+  const unprovenReason =
+    run.fence === false ? 'the request specified that writes should not be paused' : findUnprovenReason(fence);
+  const point = unprovenReason === undefined || fence?.isMarkLost ? undefined : lossAtCall(state).recoveryPoint;
   return {
     ...base,
-    outcome: doubt === undefined ? 'lossless' : 'lossy',
-    reason: doubt ?? `all writes that ${from} acknowledged have reached ${base.region}`,
+    outcome: unprovenReason === undefined ? 'lossless' : 'lossy',
+    reason: unprovenReason ?? `all writes that ${from} acknowledged have reached ${base.region}`,
     ...(point !== undefined && { recoveryPoint: new Date(point).toISOString() }),
     // If there was no fence or it broke, it is unknown how long clients could not write.
     ...(since !== undefined &&
@@ -98,24 +102,25 @@ const switchedOver = (state: RunState, base: Base): Outcome => {
 };
 
 /** Whether a promotion took so long that the old primary may have served clients unobserved. */
-export const isLate = (calledAt: string, doneAt: number): boolean => doneAt - Date.parse(calledAt) > maxUnseenMs;
+export const isPromotionLate = (calledAt: string, doneAt: number): boolean =>
+  doneAt - Date.parse(calledAt) > maxUnobservedMs;
 
 /**
  * Whether a completed switchover shows evidence of lost writes. A switchover is also `lossy` if it merely lacks proof,
  * which in some accounts may happen every time. An operator who disables the fence accepts losing the last few seconds,
  * but not minutes.
  */
-export const hasSignOfLoss = ({ run, promotion, verification }: RunState): boolean => {
+export const hasEvidenceOfLoss = ({ run, promotion, verification }: RunState): boolean => {
   if (run.mode !== 'switchover' || !verification) return false;
   const { fence, verifiedAt } = verification;
-  if (!fence) return isLate(promotion?.calledAt ?? run.openedAt, Date.parse(verifiedAt));
+  if (!fence) return isPromotionLate(promotion?.calledAt ?? run.openedAt, Date.parse(verifiedAt));
   const { hasLapsed, isMarkLost, brokenBy, areRolesTrue, changes, demotedAt } = fence;
   const wasOpen = demotedAt === undefined || (brokenBy === 'Count' && changes !== undefined);
   return Boolean(hasLapsed || isMarkLost || brokenBy === 'Replaced' || (areRolesTrue && wasOpen));
 };
 
 /** The longest time between two `Probe` checks in normal operation. */
-const apartMs = 120_000;
+const maxCheckIntervalMs = 120_000;
 
 /**
  * Returns the start of the outage, which is the last check at which data advanced. If replication stopped well before
@@ -125,7 +130,7 @@ const apartMs = 120_000;
 const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }: Evidence): number | undefined => {
   if (badSince === undefined)
     return confirmations.some(({ code }) => code === 'WritesRefused') ? undefined : lastMovedAt;
-  return lastMovedAt === undefined || badSince - lastMovedAt > apartMs ? badSince : lastMovedAt;
+  return lastMovedAt === undefined || badSince - lastMovedAt > maxCheckIntervalMs ? badSince : lastMovedAt;
 };
 
 /**
@@ -134,7 +139,7 @@ const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }
 export const lossAtCall = ({ check, assessment }: RunState): ExpectedLoss =>
   check?.loss ?? (assessment ? expectedLoss(assessment.evidence) : {});
 
-const promoted = (state: RunState, base: Base): Outcome => {
+const buildPromotionOutcome = (state: RunState, base: Base): Outcome => {
   const { run, promotion, assessment, check, verification } = state;
   if (promotion?.outcome === 'already-primary')
     return {
@@ -142,26 +147,29 @@ const promoted = (state: RunState, base: Base): Outcome => {
       outcome: 'adopted',
       reason: `${base.region} was already the primary; it has been published and verified`,
     };
-  if (run.mode === 'switchover') return switchedOver(state, base);
+  if (run.mode === 'switchover') return buildSwitchoverOutcome(state, base);
   const evidence = assessment?.evidence;
-  const firstSign = evidence && lastServedAt(evidence);
+  const outageStart = evidence && lastServedAt(evidence);
   // If the response to the call was lost, the parameter still has its time.
   const calledAt = promotion?.calledAt ?? base.promotedAt;
   // After a slow promotion, the loss is unknown: an old primary that recovered in the meantime accepted writes until it
   // was demoted.
-  const isUnbounded = verification && calledAt !== undefined && isLate(calledAt, Date.parse(verification.verifiedAt));
+  const isUnbounded =
+    verification && calledAt !== undefined && isPromotionLate(calledAt, Date.parse(verification.verifiedAt));
   const { boundMs, recoveryPoint: point } = lossAtCall(state);
   const bound = isUnbounded ? undefined : boundMs;
   // If data was only observed long after it was written, this Region ran no checks in between, so it is unknown when
   // clients stopped being able to write. If no arrival was recorded, the first bad check is used instead.
-  const movedAt = evidence?.dataArriving.lastMovedAt ?? firstSign;
-  const isUnseen = movedAt !== undefined && point !== undefined && movedAt - point > maxUnseenMs;
-  const servedAt = servedAtOf(state);
+  const movedAt = evidence?.dataArriving.lastMovedAt ?? outageStart;
+  const isUnobserved = movedAt !== undefined && point !== undefined && movedAt - point > maxUnobservedMs;
+  const servedAt = getWritableAt(state);
   return {
     ...base,
     outcome: check?.separated ? 'separated' : 'lossy',
     reason: check?.detail ?? 'promoted',
-    ...(firstSign !== undefined && !isUnseen && servedAt !== undefined && { rtoMs: Date.parse(servedAt) - firstSign }),
+    ...(outageStart !== undefined &&
+      !isUnobserved &&
+      servedAt !== undefined && { rtoMs: Date.parse(servedAt) - outageStart }),
     ...(bound !== undefined && { rpoBoundMs: bound }),
     ...(point !== undefined && { recoveryPoint: new Date(point).toISOString() }),
   };
@@ -188,15 +196,15 @@ const holdName = ({ run, unapproved, stopped }: RunState): HoldName | undefined 
 const overrideFor = ({ run, assessment, stopped }: RunState): Record<string, unknown> | undefined => {
   // Another run has taken over and is in progress, so there is nothing to override.
   if (!assessment || stopped?.Error === 'ClaimLost') return undefined;
-  if (run.mode === 'switchover') return overrideOfSwitchover({ run, assessment });
-  return overrideOf({ datastore: run.datastore, ...assessment });
+  if (run.mode === 'switchover') return buildSwitchoverOverride({ run, assessment });
+  return buildOverrideInput({ datastore: run.datastore, ...assessment });
 };
 
 /**
  * Returns the reason why it cannot be proven that every write acknowledged by the old primary was replicated. Undefined
  * if it is proven.
  */
-export const whyUnproven = (fence: Fence | undefined): string | undefined => {
+export const findUnprovenReason = (fence: Fence | undefined): string | undefined => {
   if (!fence) return 'it is unknown how long writes were paused';
   return (
     fence.broken ??

@@ -1,5 +1,5 @@
 import type { Assessment, Run } from '../contract/execution.ts';
-import { unexplained, unnamed } from '../contract/placeholders.ts';
+import { namePlaceholder, reasonPlaceholder } from '../contract/placeholders.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { isHeldOnlyByDns } from '../decision/decide.ts';
 import { appliesTo, dataLosingGuards } from '../decision/guards.ts';
@@ -8,20 +8,20 @@ import { appliesTo, dataLosingGuards } from '../decision/guards.ts';
  * Builds the execution input with which an operator can override the hold. If the override may lose data, a second
  * person must approve the run.
  */
-export const overrideOf = ({
+export const buildOverrideInput = ({
   datastore,
   decision,
   evidence,
 }: Pick<Run, 'datastore'> & Pick<Assessment, 'decision' | 'evidence'>): Record<string, unknown> => {
-  const against = [...decision.waived, ...decision.objections].map(({ guard }) => guard);
-  const binding = against.filter((guard) => appliesTo(guard, 'manual'));
+  const blocking = [...decision.waived, ...decision.objections].map(({ guard }) => guard);
+  const applicable = blocking.filter((guard) => appliesTo(guard, 'manual'));
   const { primary, here } = evidence.roles;
   return {
     datastore,
-    ...(binding.length > 0 && { override: binding }),
+    ...(applicable.length > 0 && { override: applicable }),
     ...(primary && primary !== evidence.here && here !== 'PRIMARY' && { expectedPrimary: primary }),
-    reason: unexplained,
-    requestedBy: unnamed,
+    reason: reasonPlaceholder,
+    requestedBy: namePlaceholder,
   };
 };
 
@@ -29,7 +29,7 @@ export const overrideOf = ({
  * Builds the input for a switchover that proceeds without the DNS clients. Undefined unless they were the only reason
  * for the hold.
  */
-export const overrideOfSwitchover = ({
+export const buildSwitchoverOverride = ({
   run: { datastore, mode, fence, reason },
   assessment,
 }: Pick<RunState, 'run' | 'assessment'>): Record<string, unknown> | undefined =>
@@ -40,12 +40,12 @@ export const overrideOfSwitchover = ({
         allowStaleDns: true,
         ...(fence === false && { fence }),
         ...(reason !== undefined && { reason }),
-        requestedBy: unnamed,
+        requestedBy: namePlaceholder,
       }
     : undefined;
 
 /** Whether a run with this override would first request approval for possible data loss. */
 export const overrideLosesData = (override: Readonly<Record<string, unknown>> | undefined): boolean => {
-  const named = override?.override;
-  return Array.isArray(named) && dataLosingGuards.some((guard) => named.includes(guard));
+  const waivedGuards = override?.override;
+  return Array.isArray(waivedGuards) && dataLosingGuards.some((guard) => waivedGuards.includes(guard));
 };

@@ -4,14 +4,14 @@ import { PromotionRefused, PromotionTimedOut } from '../contract/errors.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import type { Intent } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
-import { verdictOf } from '../decision/confirmations.ts';
+import { getSourceVerdict } from '../decision/confirmations.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { isDenial, valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from '../state/observation.ts';
-import { isStandalone, memberIn, onlyPrimary } from '../state/roles.ts';
+import { findLocalMember, isStandalone, onlyPrimary } from '../state/roles.ts';
 
-interface Failed {
+interface FailedPromotion {
   readonly failure: Error;
   /** The code from the promotion's progress. */
   readonly code?: ErrorCode | undefined;
@@ -26,23 +26,23 @@ interface Failed {
  * not have requested it before. The promotion must have timed out, or have been rejected while the primary Region was
  * unreachable. Finally, this Region's cluster must be a SECONDARY that can leave and does not accept writes yet.
  */
-export const mayAskForSeparation = ({ failure, code, state, intent, datastore, group }: Failed): boolean => {
+export const mayRequestSeparation = ({ failure, code, state, intent, datastore, group }: FailedPromotion): boolean => {
   if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote' || code === 'TakesWrites') return false;
   if (intent.separateCalledAt || state.separation || state.separationError) return false;
   // Only our role is missing a permission. An operator can still promote the Region, which keeps the Global Datastore
   // intact.
   if (isDenial(state.promotionError?.Error)) return false;
   const isStuck =
-    failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && primaryWasDark(state));
+    failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && wasPrimaryUnreachable(state));
   return isStuck && canLeave(valueIfAnswered(group), { here: intent.to, datastore });
 };
 
-const primaryWasDark = ({ assessment }: RunState): boolean =>
-  assessment !== undefined && verdictOf(assessment.evidence, 'primaryApi') === 'down';
+const wasPrimaryUnreachable = ({ assessment }: RunState): boolean =>
+  assessment !== undefined && getSourceVerdict(assessment.evidence, 'primaryApi') === 'down';
 
 const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'datastore'>): boolean => {
-  const own = memberIn(view, at);
-  return own?.role === 'SECONDARY' && own.status === 'associated';
+  const localMember = findLocalMember(view, at);
+  return localMember?.role === 'SECONDARY' && localMember.status === 'associated';
 };
 
 /**
@@ -50,17 +50,20 @@ const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'd
  * Datastore. That cluster may accept writes before it is published, and a second separated cluster would take its
  * clients away.
  */
-export const secondSeparationDoubt = (
+export const findSecondSeparationBlocker = (
   view: GroupView | undefined,
   { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
 ): string | undefined => {
-  const left = Object.keys(datastore.replicationGroups).find((region) => {
+  const departedRegion = Object.keys(datastore.replicationGroups).find((region) => {
     const member = view?.members.find((each) => each.region === region);
     // A secondary that is still being added does not accept writes.
-    const isWhole = member?.role === 'PRIMARY' || /^associat(ed|ing)$/.test(member?.status ?? '');
-    return region !== here && !isWhole;
+    const isStillMember = member?.role === 'PRIMARY' || /^associat(ed|ing)$/.test(member?.status ?? '');
+    return region !== here && !isStillMember;
   });
-  return left && `${left} is leaving or has left the Global Datastore, and may already be accepting writes`;
+  return (
+    departedRegion &&
+    `${departedRegion} is leaving or has left the Global Datastore, and may already be accepting writes`
+  );
 };
 
 /**
@@ -68,18 +71,18 @@ export const secondSeparationDoubt = (
  * sent. Two clusters that accept writes (split brain) is the worst possible outcome, so any evidence of a live primary
  * blocks the call, regardless of waivers.
  */
-export const separationDoubt = (
+export const findSeparationBlocker = (
   observation: Observation,
   evidence: Evidence,
   { intent, failure }: { readonly intent: Intent; readonly failure: string | undefined },
 ): string | undefined => {
   const { here, groups, datastore, member, touch, published } = observation;
-  const own = valueIfAnswered(member);
+  const localMember = valueIfAnswered(member);
   const view = valueIfAnswered(groups.get(here));
   const { roles, dataArriving, target, override } = evidence;
   if (datastore.policy.separation !== 'approve') return 'the policy does not allow separation';
-  if (own && isStandalone(own)) return `${here} no longer belongs to a Global Datastore`;
-  if (!own || !view) return `${here} cannot read its own cluster and its group`;
+  if (localMember && isStandalone(localMember)) return `${here} no longer belongs to a Global Datastore`;
+  if (!localMember || !view) return `${here} cannot read its own cluster and its group`;
   if (roles.here === 'PRIMARY') return `${here} is now PRIMARY`;
   if (!canLeave(view, observation)) return `${here} is not an associated SECONDARY`;
   if (published.get(here)?.outcome !== 'answered') return `the published endpoint in ${here} cannot be read`;
@@ -88,8 +91,8 @@ export const separationDoubt = (
     return `epoch ${formatEpoch(highestEpoch)} has since appeared, which is newer than ${formatEpoch(intent.epoch)}`;
   const primary = onlyPrimary(view);
   if (primary !== intent.from) return `the primary is ${primary ?? 'unclear'}, but was ${intent.from}`;
-  const second = secondSeparationDoubt(view, observation);
-  if (second !== undefined) return second;
+  const secondSeparation = findSecondSeparationBlocker(view, observation);
+  if (secondSeparation !== undefined) return secondSeparation;
   if (roles.disagree.length > 0) return `other Regions disagree: ${roles.disagree.join('; ')}`;
   // ElastiCache rejected the promotion while the primary Region was unreachable, and may accept it now.
   const isBack = valueIfAnswered(groups.get(intent.from)) !== undefined;

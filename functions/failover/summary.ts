@@ -1,14 +1,15 @@
 import type { Outcome } from '../contract/execution.ts';
 import type { RunState } from '../contract/run-state.ts';
-import { targetOf } from '../state/published-parameter.ts';
+import { getTargetHost } from '../state/published-parameter.ts';
 
 /** Summarises what a run did in one sentence. */
-export const summaryOf = (result: Outcome, state: RunState): string => {
+export const summariseOutcome = (result: Outcome, state: RunState): string => {
   const { outcome, datastore, region, degraded } = result;
-  if (outcome === 'held') return `The run stopped${codesOf(result)} without changing anything.`;
-  if (outcome === 'planned') return `Dry run: a real run would ${wouldDo(result, state)}.`;
+  if (outcome === 'held') return `The run stopped${formatHoldCodes(result)} without changing anything.`;
+  if (outcome === 'planned') return `Dry run: a real run would ${describePlannedAction(result, state)}.`;
   const [published] = state.publication ?? [];
-  const at = published && 'record' in published ? ` at ${targetOf(published.record)}:${published.record.port}` : '';
+  const at =
+    published && 'record' in published ? ` at ${getTargetHost(published.record)}:${published.record.port}` : '';
   const done = {
     lossless: `${region} is now the primary of ${datastore}${at}, and no acknowledged write was lost`,
     lossy: `${region} is now the primary of ${datastore}${at}, but writes may have been lost`,
@@ -18,17 +19,17 @@ export const summaryOf = (result: Outcome, state: RunState): string => {
   return degraded.length > 0 ? `${done}; 'degraded' lists what did not work.` : `${done}.`;
 };
 
-const wouldDo = (result: Outcome, { assessment }: RunState): string =>
+const describePlannedAction = (result: Outcome, { assessment }: RunState): string =>
   ({
     promote: `make ${result.region} the primary`,
     adopt: `point clients to ${result.region}`,
-    wait: `wait${codesOf(result)}`,
-    ask: `request approval${codesOf(result)}`,
-    hold: `stop${codesOf(result)}`,
+    wait: `wait${formatHoldCodes(result)}`,
+    ask: `request approval${formatHoldCodes(result)}`,
+    hold: `stop${formatHoldCodes(result)}`,
   })[assessment?.decision.action ?? 'hold'];
 
 /** Lists the names under which the runbook explains why the run stopped. */
-const codesOf = ({ heldBy, objections }: Outcome): string => {
+const formatHoldCodes = ({ heldBy, objections }: Outcome): string => {
   const codes = heldBy ? [heldBy] : objections.map(({ guard }) => guard);
   return codes.length > 0 ? ` (${codes.join(', ')})` : '';
 };

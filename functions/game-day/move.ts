@@ -1,20 +1,20 @@
 import type { Outcome } from '../contract/execution.ts';
-import type { Move } from '../contract/game-day.ts';
+import type { GameDayMove } from '../contract/game-day.ts';
 import type { Guard } from '../contract/request.ts';
 import { minuteMs } from '../shared/time.ts';
-import type { InForce } from '../state/automation-switch.ts';
+import type { EffectiveAutomation } from '../state/automation-switch.ts';
 
 interface MoveContext {
   /** The state of the move before this switchover ended. */
-  readonly before: Move;
+  readonly before: GameDayMove;
   /** The automation switch in the switchover's Region, read after the switchover ended. */
-  readonly automation: InForce['automation'];
+  readonly automation: EffectiveAutomation['automation'];
   /** During the failback: whether the Region that took over still publishes itself. */
   readonly isUnmoved?: boolean;
 }
 
 /** Decides whether moving the primary is finished after this switchover, or another switchover must be started. */
-export const moveOf = (output: Partial<Outcome> | undefined, context: MoveContext): Move => {
+export const evaluateMove = (output: Partial<Outcome> | undefined, context: MoveContext): GameDayMove => {
   const { before, automation, isUnmoved } = context;
   const { execution, attempt } = before;
   const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
@@ -30,10 +30,10 @@ export const moveOf = (output: Partial<Outcome> | undefined, context: MoveContex
   const isWorthRetrying = isChanging
     ? Date.parse(closedAt) - Date.parse(since) < maxChangeMs
     : isTemporary({ cause, isUnread }, before);
-  const isTriedAgain = outcome === 'held' && isWorthRetrying;
+  const shouldRetry = outcome === 'held' && isWorthRetrying;
   const unread = (before.unread ?? 0) + (!isChanging && isUnread ? 1 : 0);
   return {
-    isOver: !isTriedAgain,
+    isOver: !shouldRetry,
     execution,
     attempt,
     isMoved,
@@ -50,7 +50,7 @@ export const moveOf = (output: Partial<Outcome> | undefined, context: MoveContex
  * The guards that end the move: someone else has acted, or there is a real outage, which takes priority over a game
  * day.
  */
-const final: readonly Guard[] = [
+const finalGuards: readonly Guard[] = [
   'OutageInProgress',
   'UnexpectedPrimary',
   'AlreadyPrimary',
@@ -58,7 +58,7 @@ const final: readonly Guard[] = [
   'AutomationOff',
 ];
 
-const isFinal = (cause: Guard | undefined): boolean => final.some((guard) => guard === cause);
+const isFinal = (cause: Guard | undefined): boolean => finalGuards.some((guard) => guard === cause);
 
 /** A run is also held with `AutomationOff` if it cannot read the automation switch, so check the switch itself. */
 export const isSwitchedOff = (automation: MoveContext['automation']): boolean =>
@@ -77,7 +77,7 @@ const maxOtherAttempts = 5;
  */
 const isTemporary = (
   { cause, isUnread }: { readonly cause: Guard | undefined; readonly isUnread: boolean },
-  { attempt, unread = 0, changing }: Move,
+  { attempt, unread = 0, changing }: GameDayMove,
 ): boolean => {
   const others = attempt - (changing?.attempts ?? 0);
   return isUnread ? others < maxUnreadAttempts : !isFinal(cause) && others - unread < maxOtherAttempts;

@@ -1,14 +1,14 @@
 import { type Advice, advice, gdf, quoted } from '../contract/advice.ts';
-import type { Verdict } from '../contract/availability.ts';
+import type { AvailabilityVerdict } from '../contract/availability.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { GameDay, GameDayReport, GameDayState, OutageEnd, OutageReport } from '../contract/game-day.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { acknowledgeCommand } from '../paging/pages/run-outcome.ts';
-import { ended } from '../shared/sentence.ts';
-import { timeOf } from '../shared/time.ts';
+import { withFullStop } from '../shared/sentence.ts';
+import { formatTime } from '../shared/time.ts';
 import { drainMs } from './outage.ts';
-import { isUnplayed } from './outage-report.ts';
+import { couldNotSimulate } from './outage-report.ts';
 
 /** Explains how long a game day's outage pauses writes, and how to abort without losing any. */
 export const pauseLines = (
@@ -38,7 +38,7 @@ export const outageBeginsPage = (day: GameDay, { gameDays, policy }: Datastore):
     facts: [
       ...pauseLines(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
       `Pages and alarms from ${home} will not mention the game day. Do not repair anything there until you have the game day result.`,
-      quoted(ended(`The game day was started${by}${reason === undefined ? '' : `: ${reason}`}`)),
+      quoted(withFullStop(`The game day was started${by}${reason === undefined ? '' : `: ${reason}`}`)),
     ],
     execution: day.execution.id,
     about: ['Game days'],
@@ -59,70 +59,73 @@ export const outageLine = (outage: OutageReport): string => {
     const ms: unknown = Reflect.get(outage, phase);
     return typeof ms === 'number' ? [`${name} ${Math.round(ms / 1000)} s`] : [];
   });
-  const loss = outage.isLossless ? 'No acknowledged writes were lost.' : lossOf(outage);
+  const loss = outage.isLossless ? 'No acknowledged writes were lost.' : describeLoss(outage);
   return phases.length > 0 ? `Outage: ${phases.join(', ')}. ${loss}` : loss;
 };
 
 const promotions: readonly OutageEnd[] = ['Promoted', 'NotPublished', 'PromotedByOthers'];
 
-const lossOf = (outage: OutageReport): string => {
-  if (isUnplayed(outage)) return 'Nothing was moved.';
+const describeLoss = (outage: OutageReport): string => {
+  if (couldNotSimulate(outage)) return 'Nothing was moved.';
   return promotions.includes(outage.end)
     ? 'Acknowledged writes may be lost.'
     : 'Nothing was promoted. It is unknown whether the caches kept every write.';
 };
 
-const unplayed =
+const notSimulatedAdvice =
   'There is nothing to repair. This does not mean that a real failover would fail. Game days without an outage still work.';
-const real = advice`Run ${gdf('status')} and follow the outage pages, because the outage may be real. The game day will not fail back.`;
+const realOutageAdvice = advice`Run ${gdf('status')} and follow the outage pages, because the outage may be real. The game day will not fail back.`;
 
 /**
  * The advice after an outage that did not lead to a soak. `isMeant` means that an operator chose this outcome, or that
  * it does not indicate a fault.
  */
-const afterEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isMeant?: true }>> = {
+const adviceByEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isMeant?: true }>> = {
   NotPaused: { todo: 'Start the game day again. If the cause below persists, fix it first.', isMeant: true },
-  ReplicationWentOn: { todo: unplayed, isMeant: true },
+  ReplicationWentOn: { todo: notSimulatedAdvice, isMeant: true },
   Declined: { isMeant: true },
   SwitchedOff: { todo: advice`When you are ready to turn automation back on, run ${gdf('resume')}.`, isMeant: true },
   LimitPassed: {
     todo: 'Review the outage pages and find out why no failover started. A real failover may be delayed in the same way.',
   },
   Refused: { todo: 'Review the page for the failover run and fix the cause. A real failover may be rejected too.' },
-  PauseBroken: { todo: real },
-  NotPublished: { todo: real },
-  PromotedByOthers: { todo: real },
-  Promoted: { todo: real },
+  PauseBroken: { todo: realOutageAdvice },
+  NotPublished: { todo: realOutageAdvice },
+  PromotedByOthers: { todo: realOutageAdvice },
+  Promoted: { todo: realOutageAdvice },
 };
 
 /** Returns the facts about the outage for a game day's result page. */
 export const outageFacts = ({ outage }: GameDayReport, { movedAway }: GameDayState): readonly string[] => {
   if (outage) return [outageLine(outage)];
-  return movedAway?.held ? [diedLine] : [];
+  return movedAway?.held ? [interruptedPauseLine] : [];
 };
 
 /**
  * Returns the parts of the result page that depend on the outage: an ending without a move, and the cooldown after a
  * failover.
  */
-export const afterOutage = (report: GameDayReport, state: GameDayState): Partial<Page> => {
+export const getOutagePageFields = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { outage } = report;
   if (!outage) return {};
-  return { ...(!state.movedAway?.isMoved && withoutMove(outage, state)), ...onCooldown(report, state) };
+  return { ...(!state.movedAway?.isMoved && withoutMove(outage, state)), ...getCooldownFields(report, state) };
 };
 
 const withoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Partial<Page> => {
-  const { todo, isMeant } = afterEnd[outage.end];
+  const { todo, isMeant } = adviceByEnd[outage.end];
   const isServed = movedAway?.isServed === true;
   return {
-    ...(isUnplayed(outage) && { headline: 'could not be simulated' }),
-    clients: clientsAfter(outage.end, { isServed, away: day.away }),
-    todo: isServed ? todo : real,
+    ...(couldNotSimulate(outage) && { headline: 'could not be simulated' }),
+    clients: getClientsVerdict(outage.end, { isServed, away: day.away }),
+    todo: isServed ? todo : realOutageAdvice,
     wakes: !(isMeant && isServed),
   };
 };
 
-const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; away: string }): Verdict => {
+const getClientsVerdict = (
+  end: OutageEnd,
+  { isServed, away }: { isServed: boolean; away: string },
+): AvailabilityVerdict => {
   if (end === 'NotPublished')
     return { state: 'unknown', detail: 'the promotion has not finished, and writes to the old primary may be lost' };
   if (!isServed) return { state: 'unknown', detail: 'no test write succeeded at the end' };
@@ -131,15 +134,15 @@ const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; a
 };
 
 /** The warning for a game day that failed or was stopped while it was pausing writes. */
-export const diedLine =
+export const interruptedPauseLine =
   'The write pause will end automatically. If a promotion was in progress, acknowledged writes may be lost.';
 
-const onCooldown = (report: GameDayReport, state: GameDayState): Partial<Page> => {
+const getCooldownFields = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { datastore, away: region } = state.day;
   const endsAt = report.outage?.cooldownEndsAt;
   const call = state.movedAway?.held?.call;
   if (endsAt === undefined || !call) return {};
-  const why = `Until ${timeOf(endsAt)}, automation will not start another failover. To end this cooldown`;
+  const why = `Until ${formatTime(endsAt)}, automation will not start another failover. To end this cooldown`;
   return {
     ...(report.verdict === 'passed' && { todo: 'Acknowledge the failover with the command below.' }),
     commands: [{ why, ...acknowledgeCommand({ datastore, region, epoch: call.epoch, promotedAt: call.calledAt }) }],

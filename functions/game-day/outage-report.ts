@@ -8,13 +8,13 @@ interface Facts {
 }
 
 /** Whether the outage could not be simulated, which says nothing about a real failover. */
-export const isUnplayed = ({ end }: OutageReport): boolean => end === 'NotPaused' || end === 'ReplicationWentOn';
+export const couldNotSimulate = ({ end }: OutageReport): boolean => end === 'NotPaused' || end === 'ReplicationWentOn';
 
 /**
  * Builds the outage section of a game day's report. Undefined unless there was an outage and its end was observed.
  * Pure.
  */
-export const outageReportOf = ({ movedAway }: GameDayState, facts: Facts): OutageReport | undefined => {
+export const buildOutageReport = ({ movedAway }: GameDayState, facts: Facts): OutageReport | undefined => {
   const { end, held, isLossless = false } = movedAway ?? {};
   if (end === undefined) return undefined;
   const call = held?.call;
@@ -22,7 +22,7 @@ export const outageReportOf = ({ movedAway }: GameDayState, facts: Facts): Outag
   const isCooling = cooldownEnd && !facts.isAcknowledged && cooldownEnd > Date.parse(facts.closedAt);
   return {
     end,
-    ...(held && phasesOf(held)),
+    ...(held && measurePhases(held)),
     isLossless,
     ...(isCooling && { cooldownEndsAt: new Date(cooldownEnd).toISOString() }),
   };
@@ -30,7 +30,7 @@ export const outageReportOf = ({ movedAway }: GameDayState, facts: Facts): Outag
 
 type Phases = Pick<OutageReport, 'detectedMs' | 'decidedMs' | 'approvedMs' | 'promotedMs' | 'publishedMs'>;
 
-const phasesOf = ({ fence, detectedAt, askedAt, call }: HeldOutage): Phases => {
+const measurePhases = ({ fence, detectedAt, askedAt, call }: HeldOutage): Phases => {
   // A check that began just before the pause may be the first one to fail.
   const detected = detectedAt && (detectedAt > fence.raisedAt ? detectedAt : fence.raisedAt);
   const spans = {
@@ -53,6 +53,6 @@ const phasesOf = ({ fence, detectedAt, askedAt, call }: HeldOutage): Phases => {
  */
 export const failoverMs = ({ movedAway }: GameDayState, { policy }: Facts): number | undefined => {
   if (!movedAway?.held || movedAway.outageMs === undefined) return undefined;
-  const { decidedMs = 0, approvedMs = 0 } = phasesOf(movedAway.held);
+  const { decidedMs = 0, approvedMs = 0 } = measurePhases(movedAway.held);
   return movedAway.outageMs - Math.min(decidedMs, policy.persistence * 1000) - approvedMs;
 };

@@ -1,13 +1,13 @@
-import type { Fence, FenceAnswer, FencedShard } from '../contract/fence.ts';
-import type { HeldOutage, Move } from '../contract/game-day.ts';
+import type { Fence, FencedShard, FenceResponse } from '../contract/fence.ts';
+import type { GameDayMove, HeldOutage } from '../contract/game-day.ts';
 import { type Incident, isPromotion } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
 import { maxLagMs } from '../decision/guards.ts';
 import type { CallResult } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import type { InForce } from '../state/automation-switch.ts';
-import { executionArnOf } from '../state/claim.ts';
-import { afterRenewal } from '../switchover/fence.ts';
+import type { EffectiveAutomation } from '../state/automation-switch.ts';
+import { ownerExecutionArn } from '../state/claim.ts';
+import { applyRenewal } from '../switchover/fence.ts';
 import { isSwitchedOff } from './move.ts';
 
 /**
@@ -31,7 +31,7 @@ export const drainMs = 25_000;
 export const secondaryLeaseEnd = ({ until }: Fence): number => until - aheadMs;
 
 /** Returns the reason that the secondary is not paused on all shards, based on its response to the first `hold`. */
-export const whyNotHeld = (result: CallResult<FenceAnswer>, count: number): string | undefined => {
+export const findHoldFailure = (result: CallResult<FenceResponse>, count: number): string | undefined => {
   const { shards = [], detail } = result.outcome === 'answered' ? result.value : { detail: result.detail };
   const unheld = shards.find(({ role, marked, refusal }) => role !== 'slave' || !marked || refusal !== undefined);
   if (!unheld && shards.length >= count) return undefined;
@@ -45,9 +45,9 @@ export const whyNotHeld = (result: CallResult<FenceAnswer>, count: number): stri
  * Returns the fence after writing the plug. The fence is broken if a client write got in between, or if a shard did not
  * accept the plug.
  */
-export const afterPlug = (
+export const applyPlugResult = (
   fence: Fence,
-  result: CallResult<FenceAnswer>,
+  result: CallResult<FenceResponse>,
   times: { now: Date; until: number },
 ): Fence => {
   const { shards = [], detail = 'a shard did not report its write count' } =
@@ -60,7 +60,7 @@ export const afterPlug = (
     return { ...fence, broken: `the primary did not accept the write that stops replication to the secondary: ${why}` };
   }
   const before = shards.map((shard) => ({ ...shard, changes: shard.changesBefore }));
-  const checked = afterRenewal(fence, { outcome: 'answered', value: { shards: before } }, times);
+  const checked = applyRenewal(fence, { outcome: 'answered', value: { shards: before } }, times);
   return { ...checked, changes: Object.fromEntries(counts) };
 };
 
@@ -71,21 +71,21 @@ export const needsRenewal = ({ fence, secondary }: HeldOutage, now: number): boo
 interface Reading {
   /** Undefined if the journal did not respond in this round. */
   readonly incident: Incident | undefined;
-  readonly automation: InForce['automation'] | undefined;
+  readonly automation: EffectiveAutomation['automation'] | undefined;
   readonly limitSeconds: number;
   readonly now: number;
 }
 
 /** Updates the outage after renewing the primary's pause and reading the journal and the automation switch. */
-export const afterReading = (before: HeldOutage, reading: Reading): HeldOutage => {
+export const applyReading = (before: HeldOutage, reading: Reading): HeldOutage => {
   const held = reading.incident ? withProgress(before, reading.incident) : before;
-  return givingUp(held, whyGiveUp(held, reading));
+  return abortOutage(held, findAbortCause(held, reading));
 };
 
 type GivenUp = HeldOutage['givenUp'];
 
 /** Marks the outage as aborted. The first cause is kept. */
-export const givingUp = (held: HeldOutage, cause: GivenUp): HeldOutage =>
+export const abortOutage = (held: HeldOutage, cause: GivenUp): HeldOutage =>
   held.givenUp || !cause ? held : { ...held, givenUp: cause };
 
 const withProgress = ({ call: _, ...held }: HeldOutage, { intent, approval, outage }: Incident): HeldOutage => {
@@ -94,20 +94,20 @@ const withProgress = ({ call: _, ...held }: HeldOutage, { intent, approval, outa
   const askedAt = held.askedAt ?? (approval && approval.askedAt > raisedAt ? approval.askedAt : undefined);
   const seen = { ...held, ...(detectedAt && { detectedAt }), ...(askedAt && { askedAt }) };
   if (askedAt !== undefined && approval?.declinedAt !== undefined && !isCalledAfter(intent, raisedAt))
-    return givingUp(seen, { end: 'Declined', detail: 'the failover was declined' });
+    return abortOutage(seen, { end: 'Declined', detail: 'the failover was declined' });
   if (!intent || !isCalledAfter(intent, raisedAt)) return seen;
   if (intent.refusedAt !== undefined)
-    return givingUp(seen, { end: 'Refused', detail: 'ElastiCache rejected or throttled the promotion' });
+    return abortOutage(seen, { end: 'Refused', detail: 'ElastiCache rejected or throttled the promotion' });
   const { owner, epoch, calledAt, aheadAt, verifiedAt, publishedAt } = intent;
   const writableAt = aheadAt ?? verifiedAt;
   const times = { calledAt, ...(writableAt && { writableAt }), ...(publishedAt && { publishedAt }) };
-  return { ...seen, call: { execution: executionArnOf(owner), epoch, ...times } };
+  return { ...seen, call: { execution: ownerExecutionArn(owner), epoch, ...times } };
 };
 
 const isCalledAfter = (intent: Incident['intent'], since: string): boolean =>
   intent !== undefined && isPromotion(intent) && intent.calledAt > since;
 
-const whyGiveUp = (held: HeldOutage, { automation, limitSeconds, now }: Reading): GivenUp => {
+const findAbortCause = (held: HeldOutage, { automation, limitSeconds, now }: Reading): GivenUp => {
   const { fence, askedAt } = held;
   if (promotionSince(held) !== undefined) return undefined;
   if (fence.broken !== undefined) return { end: 'PauseBroken', detail: fence.broken };
@@ -134,9 +134,9 @@ export const secondaryAct = (held: HeldOutage, now: number): SecondaryAct => {
   return now < held.secondary.pausedUntil ? 'release' : 'find';
 };
 
-interface Answered {
+interface SecondaryResponse {
   readonly act: SecondaryAct;
-  readonly result: CallResult<FenceAnswer>;
+  readonly result: CallResult<FenceResponse>;
   readonly now: number;
 }
 
@@ -144,34 +144,35 @@ interface Answered {
  * Updates the outage with the secondary's response. Without a response, a `hold` may have succeeded and a `release` may
  * have failed.
  */
-export const afterSecondary = (before: HeldOutage, { act, result, now }: Answered): HeldOutage => {
+export const applySecondaryResponse = (before: HeldOutage, { act, result, now }: SecondaryResponse): HeldOutage => {
   const shards = valueIfAnswered(result)?.shards ?? [];
-  const isWhole = shards.length >= before.secondary.shards && shards.every(({ refusal }) => refusal === undefined);
+  const isComplete = shards.length >= before.secondary.shards && shards.every(({ refusal }) => refusal === undefined);
   const { pausedUntil } = before.secondary;
   const isPromoted = before.secondary.isPromoted === true || shards.some(({ role }) => role === 'master');
   const secondary = {
     ...before.secondary,
-    pausedUntil: act === 'hold' ? secondaryLeaseEnd(before.fence) : Math.min(pausedUntil, isWhole ? now : pausedUntil),
-    ...(isWhole && {
+    pausedUntil:
+      act === 'hold' ? secondaryLeaseEnd(before.fence) : Math.min(pausedUntil, isComplete ? now : pausedUntil),
+    ...(isComplete && {
       isMarked: shards.every(({ marked }) => marked),
       isCaughtUp: shards.every(({ plugged }) => plugged),
     }),
     isPromoted,
-    ...((!isWhole || now >= pausedUntil) && { mayHaveLapsed: true }),
+    ...((!isComplete || now >= pausedUntil) && { mayHaveLapsed: true }),
   };
   const held = { ...before, secondary };
   if (isPromoted) return { ...held, promotingSince: held.promotingSince ?? new Date(now).toISOString() };
   if (act !== 'hold') return held;
-  if (shards.some(({ plugged }) => plugged)) return givingUp(held, whyPlugArrived(secondary));
-  if (!isWhole) return held;
+  if (shards.some(({ plugged }) => plugged)) return abortOutage(held, explainPlugArrival(secondary));
+  if (!isComplete) return held;
   const watched = withOffset(secondary, { shards, now });
-  return givingUp({ ...held, secondary: watched }, watched.isOffsetStill === false ? offsetMoves : undefined);
+  return abortOutage({ ...held, secondary: watched }, watched.isOffsetStill === false ? offsetMoves : undefined);
 };
 
 type Secondary = HeldOutage['secondary'];
 
 /** Only a secondary that was paused throughout and never stopped proves that a pause does not stop replication. */
-const whyPlugArrived = ({ mayHaveLapsed, stoppedAtOffset }: Secondary): GivenUp => {
+const explainPlugArrival = ({ mayHaveLapsed, stoppedAtOffset }: Secondary): GivenUp => {
   if (mayHaveLapsed) return { end: 'NotPaused', detail: "the game day did not renew the secondary's pause in time" };
   return stoppedAtOffset === undefined
     ? { end: 'ReplicationWentOn', detail: 'pausing the secondary did not stop replication' }
@@ -207,7 +208,7 @@ const withOffset = (
 export const isDrained = (held: HeldOutage, now: number): boolean =>
   held.givenUp !== undefined && promotionSince(held) === undefined && now >= held.secondary.pausedUntil + drainMs;
 
-interface LastLook {
+interface FinalCheck {
   readonly isJournalRead: boolean;
   /** The Global Datastore's status. Undefined if the ElastiCache API did not respond. */
   readonly status: string | undefined;
@@ -220,8 +221,8 @@ interface LastLook {
  * a promotion from the console shows only in the status. When uncertain, writes stay paused for as long as they would
  * for a promotion, and the result is then unproven.
  */
-export const afterDrain = (held: HeldOutage, look: LastLook): HeldOutage | undefined => {
-  const { isJournalRead, status, freezeSeconds, now } = look;
+export const afterDrain = (held: HeldOutage, check: FinalCheck): HeldOutage | undefined => {
+  const { isJournalRead, status, freezeSeconds, now } = check;
   if (status === undefined ? isJournalRead : status !== 'modifying') return held;
   if (now < held.secondary.pausedUntil + drainMs + freezeSeconds * 1000) return undefined;
   return { ...held, fence: { broken: 'a promotion may be in progress', ...held.fence } };
@@ -251,7 +252,7 @@ export const isPromotionOver = (held: HeldOutage, { policy, isJournalRead, hasRu
  * Returns the result of a finished outage. The primary counts as moved, and is failed back, only if nothing suggests a
  * real outage: the old primary stayed paused until it became a replica, and its last write is on the new primary.
  */
-export const moveOfOutage = (held: HeldOutage): Move => {
+export const getOutageResult = (held: HeldOutage): GameDayMove => {
   const { fence, secondary, call, promotingSince, givenUp } = held;
   const over = { isOver: true, execution: call?.execution ?? '', attempt: 1, held };
   if (givenUp && !call && promotingSince === undefined) {
@@ -264,14 +265,14 @@ export const moveOfOutage = (held: HeldOutage): Move => {
     return { ...unmoved, end: 'PromotedByOthers', detail: 'the secondary was promoted, but not by any known run' };
   if (call.publishedAt === undefined)
     return { ...unmoved, end: 'NotPublished', detail: 'the promotion was requested but not published in time' };
-  const doubt = whyUnproven(held);
+  const unproven = findMissingProof(held);
   const outageMs = Date.parse(call.publishedAt) - Date.parse(fence.raisedAt);
-  return doubt === undefined
+  return unproven === undefined
     ? { ...over, end: 'Promoted', isMoved: true, isLossless: true, outageMs }
-    : { ...unmoved, end: 'Promoted', detail: doubt, outageMs };
+    : { ...unmoved, end: 'Promoted', detail: unproven, outageMs };
 };
 
-const whyUnproven = ({ fence, secondary }: HeldOutage): string | undefined => {
+const findMissingProof = ({ fence, secondary }: HeldOutage): string | undefined => {
   if (fence.broken !== undefined) return fence.broken;
   if (fence.demotedAt === undefined) return 'the old primary did not become a replica';
   return secondary.isPromoted && secondary.isMarked

@@ -1,10 +1,10 @@
-import type { Group, Verdict } from '../contract/availability.ts';
-import type { GameDayReport, GameDayState, Move } from '../contract/game-day.ts';
+import type { AvailabilityVerdict, ClientGroup } from '../contract/availability.ts';
+import type { GameDayMove, GameDayReport, GameDayState } from '../contract/game-day.ts';
 import type { Region } from '../contract/region.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
-import { ended, sentenceOf } from '../shared/sentence.ts';
+import { toSentence, withFullStop } from '../shared/sentence.ts';
 import { minuteMs } from '../shared/time.ts';
-import { afterOutage, outageFacts } from './outage-pages.ts';
+import { getOutagePageFields, outageFacts } from './outage-pages.ts';
 
 interface GameDayPageInput {
   readonly report: GameDayReport;
@@ -25,9 +25,9 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
     datastore,
     region,
     headline: verdict,
-    clients: clientsOf(state, report),
-    todo: todoOf(report, isHome),
-    facts: [sentenceOf(reason), ...whatWentWrong(state), ...outageFacts(report, state)],
+    clients: getClientsVerdict(state, report),
+    todo: getNextAction(report, isHome),
+    facts: [toSentence(reason), ...listMoveProblems(state), ...outageFacts(report, state)],
     details: criteria.map(
       ({ criterion, value = 'not measured', limit, passed }) =>
         `${passed ? 'passed' : 'FAILED'}: ${criterion}: ${value} (limit: ${limit})`,
@@ -44,22 +44,22 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
     execution: day.execution.id,
     about: ['Game days'],
     wakes: verdict === 'failed',
-    ...(state.movedHome?.end && overtaken(report)),
-    ...afterOutage(report, state),
+    ...(state.movedHome?.end && getOvertakenFields(report)),
+    ...getOutagePageFields(report, state),
   };
 };
 
 /** Someone else moved the primary, and that move has its own pages. Only a failure before it needs attention. */
-const overtaken = ({ criteria }: GameDayReport): Partial<Page> => {
+const getOvertakenFields = ({ criteria }: GameDayReport): Partial<Page> => {
   const wakes = criteria.some(({ passed }) => !passed);
   return {
     clients: { state: 'unchecked', detail: 'the game day ended early and will not make any further changes' },
-    todo: wakes ? repair : 'Run the game day again when convenient.',
+    todo: wakes ? repairAdvice : 'Run the game day again when convenient.',
     wakes,
   };
 };
 
-const repair = 'Fix the failures listed below. A real failover may have the same problem.';
+const repairAdvice = 'Fix the failures listed below. A real failover may have the same problem.';
 
 /**
  * Whether the first move may still take the primary away from the home Region. Either its end was not observed, or
@@ -72,31 +72,31 @@ const mayLeave = ({ alarm, movedAway, error }: GameDayState): boolean =>
  * Lists the steps that a move did not complete, or the reason that it failed. A failed run may still have moved the
  * primary.
  */
-const whatWentWrong = ({ day, movedAway, movedHome }: GameDayState): readonly string[] =>
+const listMoveProblems = ({ day, movedAway, movedHome }: GameDayState): readonly string[] =>
   [
     { to: day.away, move: movedAway },
     { to: day.home, move: movedHome },
   ].flatMap(({ to, move }) =>
     move?.detail === undefined || move.isMoved || move.end
-      ? (move?.degraded ?? []).map((each) => ended(`During the move to ${to}, ${each}`))
-      : [ended(`The move to ${to} did not succeed: ${move.detail}`)],
+      ? (move?.degraded ?? []).map((each) => withFullStop(`During the move to ${to}, ${each}`))
+      : [withFullStop(`The move to ${to} did not succeed: ${move.detail}`)],
   );
 
 /** How long a successful write counts as proof that clients can write. */
-const writeCountsForMs = 2 * minuteMs;
+const writeValidForMs = 2 * minuteMs;
 
 /**
  * Determines whether clients can write from the game day's last test write. That write may be hours old, because the
  * failback can take that long.
  */
-const clientsOf = (
+const getClientsVerdict = (
   state: GameDayState,
   { primary, closedAt }: Pick<GameDayReport, 'primary' | 'closedAt'>,
-): Verdict => {
+): AvailabilityVerdict => {
   const { day, movedAway, soak, movedHome, rollouts } = state;
   const rollout = movedHome?.isMoved ? rollouts?.home : rollouts?.away;
-  const unknown = (detail: string): Verdict => ({ state: 'unknown', detail });
-  const unchecked = (detail: string): Verdict => ({ state: 'unchecked', detail });
+  const unknown = (detail: string): AvailabilityVerdict => ({ state: 'unknown', detail });
+  const unchecked = (detail: string): AvailabilityVerdict => ({ state: 'unchecked', detail });
   if (day.hasServices && movedAway?.isMoved && rollout?.followedMs === undefined)
     return unknown(rollout?.detail ?? 'the ECS services were not confirmed to have picked up the new endpoint');
   if (movedHome?.isMoved && primary === day.home) return servedAfter(movedHome, `${day.home} is the primary again`);
@@ -104,7 +104,7 @@ const clientsOf = (
     return unknown(`a run may still move the primary to ${day.home}, and writes are paused while it does`);
   if (soak?.alarm !== undefined)
     return unknown(`the last check, with ${day.away} as the primary, found that ${soak.alarm}`);
-  const isRecent = soak !== undefined && Date.parse(closedAt) - Date.parse(soak.until) < writeCountsForMs;
+  const isRecent = soak !== undefined && Date.parse(closedAt) - Date.parse(soak.until) < writeValidForMs;
   if (soak && soak.failed === 0 && isRecent && primary === day.away)
     return servedAfter(movedAway, `${day.away} is the primary and accepted the last test write`);
   if (soak && soak.failed === 0) return { state: 'earlier', when: 'Before the failback', writer: day.away };
@@ -120,24 +120,24 @@ const clientsOf = (
  * A game day has already waited for the services. It writes only through the parameter, so for DNS it relies on what
  * the move reported.
  */
-const servedAfter = (move: Move | undefined, detail: string): Verdict => ({
+const servedAfter = (move: GameDayMove | undefined, detail: string): AvailabilityVerdict => ({
   state: 'served',
   detail,
-  groups: [{ kind: 'services', state: 'served' }, ...(move?.degraded ? [unsureRecord] : [])],
+  groups: [{ kind: 'services', state: 'served' }, ...(move?.degraded ? [unverifiedDnsGroup] : [])],
 });
 
-const unsureRecord: Group = {
+const unverifiedDnsGroup: ClientGroup = {
   kind: 'dns',
   name: 'the DNS record',
   state: 'unknown',
   why: 'the move did not complete every step',
 };
 
-const todoOf = ({ verdict }: GameDayReport, isHome: boolean): string | undefined => {
+const getNextAction = ({ verdict }: GameDayReport, isHome: boolean): string | undefined => {
   if (verdict === 'held') return 'The game day did not start. Fix the cause below and start it again.';
   if (!isHome)
     return 'Find out why the primary is not back in its home Region. Then move it there with the command below.';
-  return verdict === 'failed' ? repair : undefined;
+  return verdict === 'failed' ? repairAdvice : undefined;
 };
 
 /** The switchover that fails back after a game day has left the primary outside its home Region. */

@@ -2,10 +2,10 @@ import { serviceName } from '../contract/ecs-services.ts';
 import type { Rollout } from '../contract/game-day.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import { hasHost } from '../paging/lead/groups.ts';
+import { usesCurrentEndpoint } from '../paging/lead/groups.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { stallMs } from '../restart/rollout.ts';
-import { lineOf, type RegionServices, statesIn } from '../restart/service-state.ts';
+import { formatServiceState, listServiceStates, type RegionServices } from '../restart/service-state.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 
@@ -17,7 +17,7 @@ import { minuteMs } from '../shared/time.ts';
  */
 export const maxRolloutMs = stallMs + 5 * minuteMs;
 /** Within this time, an ECS call is retried and a parameter is copied. */
-const patienceMs = 2 * minuteMs;
+const graceMs = 2 * minuteMs;
 
 interface Facts {
   readonly regions: readonly RegionServices[];
@@ -27,9 +27,9 @@ interface Facts {
 }
 
 /** Returns the reason that the services would not pick up a new endpoint now. */
-export const whyServicesUnready = (facts: Facts): string | undefined => {
-  const open = statesIn(facts).find((each) => !hasHost(each));
-  if (open) return `the ECS service ${lineOf(open)}`;
+export const findServiceBlocker = (facts: Facts): string | undefined => {
+  const open = listServiceStates(facts).find((each) => !usesCurrentEndpoint(each));
+  if (open) return `the ECS service ${formatServiceState(open)}`;
   const [first] = facts.regions.flatMap(({ region, services, note }) =>
     services
       .flatMap((service) => valueIfAnswered(note)?.services[serviceName(service)]?.findings ?? [])
@@ -43,7 +43,7 @@ export const whyServicesUnready = (facts: Facts): string | undefined => {
  * Tracks the wait for the services after the primary has moved to the Region `to`. A stuck service ends the wait, so
  * that the failback can proceed.
  */
-export const rolloutAfter = (
+export const trackRollout = (
   before: Rollout | undefined,
   { to, ...facts }: Facts & { readonly to: Region },
 ): Rollout => {
@@ -53,14 +53,14 @@ export const rolloutAfter = (
   const isElsewhere = published !== undefined && published.primaryRegion !== to;
   if (isElsewhere)
     return {
-      isOver: waitedMs >= patienceMs,
+      isOver: waitedMs >= graceMs,
       since,
       detail: `the parameter points to ${published.primaryRegion}, not ${to}`,
     };
 
-  const open = statesIn(facts).filter((each) => !hasHost(each));
+  const open = listServiceStates(facts).filter((each) => !usesCurrentEndpoint(each));
   const stuck = open.find(({ state }) => state === 'stuck');
   const [first] = open;
   if (!first) return { isOver: true, since, followedMs: waitedMs };
-  return { isOver: waitedMs >= (stuck ? patienceMs : maxRolloutMs), since, detail: lineOf(stuck ?? first) };
+  return { isOver: waitedMs >= (stuck ? graceMs : maxRolloutMs), since, detail: formatServiceState(stuck ?? first) };
 };

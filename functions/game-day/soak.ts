@@ -45,7 +45,7 @@ const isAfterMove = (alarm: AlarmView, { followedAt, now }: Times): boolean => {
  * Returns the Region that an operator or a failover has moved the primary to since the move away, according to the
  * parameter in `away`.
  */
-export const movedOnTo = (
+export const findLaterPrimary = (
   { away }: Pick<GameDay, 'away'>,
   parameter: Pick<PublishedEndpoint, 'primaryRegion'> | undefined,
 ): Region | undefined => (parameter?.primaryRegion === away ? undefined : parameter?.primaryRegion);

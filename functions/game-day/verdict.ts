@@ -1,10 +1,10 @@
 import type { Datastore } from '../contract/config.ts';
-import type { Criterion, GameDayReport, GameDayState, Move, UnopenedGameDay } from '../contract/game-day.ts';
-import { rehearsed } from '../contract/game-day-setup.ts';
+import type { Criterion, GameDayMove, GameDayReport, GameDayState, UnopenedGameDay } from '../contract/game-day.ts';
+import { rehearsalKeys } from '../contract/game-day-setup.ts';
 import type { Region } from '../contract/region.ts';
 import { describeCaught } from '../shared/errors.ts';
-import { durationOf, inSeconds, minuteMs } from '../shared/time.ts';
-import { failoverMs, isUnplayed, outageReportOf } from './outage-report.ts';
+import { formatDuration, formatUpperBound, minuteMs } from '../shared/time.ts';
+import { buildOutageReport, couldNotSimulate, failoverMs } from './outage-report.ts';
 import { maxRolloutMs } from './rollout.ts';
 
 /** How long forced alarms may take to reach `ReceiveAlarm`. CloudWatch evaluates alarms every minute. */
@@ -12,27 +12,28 @@ export const alarmPathMs = 5 * minuteMs;
 
 /** Returns the keys of the rehearsals that a game day passed. */
 export const rehearsalsPassed = ({ verdict }: GameDayReport, { alarm }: GameDayState): readonly string[] => [
-  ...(verdict === 'passed' ? [rehearsed.gameDay] : []),
-  ...(alarm?.passedMs !== undefined ? [rehearsed.alarm] : []),
+  ...(verdict === 'passed' ? [rehearsalKeys.gameDay] : []),
+  ...(alarm?.passedMs !== undefined ? [rehearsalKeys.alarm] : []),
 ];
 
 type Criteria = NonNullable<Datastore['gameDays']>['criteria'];
 
-const measured = (ms: number | undefined): string | undefined => (ms === undefined ? undefined : inSeconds(ms));
+const formatMeasurement = (ms: number | undefined): string | undefined =>
+  ms === undefined ? undefined : formatUpperBound(ms);
 
-const waited = (criterion: string, ms: number | undefined, { outage }: Criteria): Criterion => ({
+const downtimeCriterion = (criterion: string, ms: number | undefined, { outage }: Criteria): Criterion => ({
   criterion,
   limit: `${outage} s`,
-  value: measured(ms),
+  value: formatMeasurement(ms),
   passed: ms !== undefined && ms <= outage * 1000,
 });
 
-const switchedOver = (name: string, move: Move | undefined, criteria: Criteria): readonly Criterion[] => [
-  waited(`clients wait while the primary moves ${name}`, move?.outageMs, criteria),
-  ...moved(name, move),
+const switchoverCriteria = (name: string, move: GameDayMove | undefined, criteria: Criteria): readonly Criterion[] => [
+  downtimeCriterion(`clients wait while the primary moves ${name}`, move?.outageMs, criteria),
+  ...dataLossCriteria(name, move),
 ];
 
-const moved = (name: string, move: Move | undefined): readonly Criterion[] => {
+const dataLossCriteria = (name: string, move: GameDayMove | undefined): readonly Criterion[] => {
   const { isLossless, degraded } = { ...move };
   const loss = isLossless ? 'none' : 'possible';
   return [
@@ -66,48 +67,54 @@ export interface VerdictFacts {
   readonly closedAt: string;
 }
 
-const wayAway = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => {
+const moveAwayCriteria = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => {
   const { day, alarm, movedAway } = state;
   if (day.outage) {
     const criterion = 'clients wait for the failover, beside persistence and approval';
-    return [waited(criterion, failoverMs(state, facts), facts.criteria), ...moved('away', movedAway)];
+    return [
+      downtimeCriterion(criterion, failoverMs(state, facts), facts.criteria),
+      ...dataLossCriteria('away', movedAway),
+    ];
   }
   return [
     {
       criterion: 'an alarm reaches ReceiveAlarm',
       limit: `${alarmPathMs / 1000} s`,
-      value: measured(alarm?.passedMs),
+      value: formatMeasurement(alarm?.passedMs),
       passed: alarm?.passedMs !== undefined,
     },
-    ...switchedOver('away', movedAway, facts.criteria),
+    ...switchoverCriteria('away', movedAway, facts.criteria),
   ];
 };
 
 /** Evaluates the criteria of a game day that started. A criterion that could not be measured fails. */
-const judge = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => [
-  ...wayAway(state, facts),
-  ...followed('away', state),
-  ...wayHome(state, facts),
-  ...followed('home', state),
+const evaluateCriteria = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => [
+  ...moveAwayCriteria(state, facts),
+  ...serviceCriteria('away', state),
+  ...failbackCriteria(state, facts),
+  ...serviceCriteria('home', state),
 ];
 
-const followed = (way: 'away' | 'home', { day, rollouts }: GameDayState): readonly Criterion[] => {
-  const { followedMs, detail } = { ...rollouts?.[way] };
-  const criterion = `the ECS services follow the move ${way}`;
-  const value = measured(followedMs) ?? detail;
+const serviceCriteria = (direction: 'away' | 'home', { day, rollouts }: GameDayState): readonly Criterion[] => {
+  const { followedMs, detail } = { ...rollouts?.[direction] };
+  const criterion = `the ECS services follow the move ${direction}`;
+  const value = formatMeasurement(followedMs) ?? detail;
   return day.hasServices
-    ? [{ criterion, limit: durationOf(maxRolloutMs), value, passed: followedMs !== undefined }]
+    ? [{ criterion, limit: formatDuration(maxRolloutMs), value, passed: followedMs !== undefined }]
     : [];
 };
 
-const wayHome = ({ day, soak, movedHome }: GameDayState, { criteria, primary }: VerdictFacts): readonly Criterion[] => [
+const failbackCriteria = (
+  { day, soak, movedHome }: GameDayState,
+  { criteria, primary }: VerdictFacts,
+): readonly Criterion[] => [
   {
     criterion: `${day.away} serves clients`,
     limit: 'no failed write, no alarm',
     value: soak && `${soak.failed} of ${soak.writes} writes failed${soak.alarm === undefined ? '' : `; ${soak.alarm}`}`,
     passed: soak !== undefined && soak.writes > 0 && soak.failed === 0 && soak.alarm === undefined,
   },
-  ...switchedOver('home', movedHome, criteria),
+  ...switchoverCriteria('home', movedHome, criteria),
   {
     criterion: 'the primary is at home again',
     limit: day.home,
@@ -119,7 +126,7 @@ const wayHome = ({ day, soak, movedHome }: GameDayState, { criteria, primary }: 
 /**
  * Builds the state for a game day whose `OpenGameDay` step failed. The game day did not start, and nothing was changed.
  */
-export const unopened = (
+export const buildUnopenedState = (
   { state: { datastore, error }, execution }: UnopenedGameDay,
   { home, away }: Pick<GameDayState['day'], 'home' | 'away'>,
 ): GameDayState => {
@@ -129,9 +136,9 @@ export const unopened = (
 };
 
 /** Builds the report for a finished game day. Pure. */
-export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayReport => {
+export const buildGameDayReport = (state: GameDayState, facts: VerdictFacts): GameDayReport => {
   const { day, movedAway, movedHome, error } = state;
-  const outage = outageReportOf(state, facts);
+  const outage = buildOutageReport(state, facts);
   const base = {
     version: 1 as const,
     datastore: day.datastore,
@@ -144,16 +151,21 @@ export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayRepor
   };
   if (day.held !== undefined) return { ...base, verdict: 'held', reason: day.held, criteria: [] };
   if (day.dryRun) return { ...base, verdict: 'planned', reason: 'it would start now', criteria: [] };
-  const criteria = criteriaOf(judge(state, facts));
+  const criteria = omitUnmeasured(evaluateCriteria(state, facts));
   const during = state.soak?.isOver ? `during the move to ${day.home}: ` : '';
   if (error) return { ...base, verdict: 'failed', reason: `${during}${describeCaught(error)}`, criteria };
   // Nothing was attempted after such an outage, so the other criteria are meaningless.
   if (outage && movedAway?.detail !== undefined) {
-    const reason = `${isUnplayed(outage) ? 'the outage could not be simulated: ' : ''}${movedAway.detail}`;
+    const reason = `${couldNotSimulate(outage) ? 'the outage could not be simulated: ' : ''}${movedAway.detail}`;
     return { ...base, verdict: 'failed', reason, criteria: [] };
   }
   if (movedHome?.end)
-    return { ...base, verdict: 'failed', reason: `${movedHome.detail}`, criteria: criteriaOf(wayAway(state, facts)) };
+    return {
+      ...base,
+      verdict: 'failed',
+      reason: `${movedHome.detail}`,
+      criteria: omitUnmeasured(moveAwayCriteria(state, facts)),
+    };
   const failed = criteria.find(({ passed }) => !passed);
   return failed
     ? { ...base, verdict: 'failed', reason: `not met: ${failed.criterion}`, criteria }
@@ -161,5 +173,5 @@ export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayRepor
 };
 
 /** Omits the values that were not measured. */
-const criteriaOf = (judged: readonly Criterion[]): Criterion[] =>
-  judged.map(({ value, ...rest }) => ({ ...rest, ...(value !== undefined && { value }) }));
+const omitUnmeasured = (evaluated: readonly Criterion[]): Criterion[] =>
+  evaluated.map(({ value, ...rest }) => ({ ...rest, ...(value !== undefined && { value }) }));

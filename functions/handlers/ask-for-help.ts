@@ -1,12 +1,12 @@
 import * as z from 'zod';
 import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
-import { GivenExecution, isDryRun } from '../contract/execution.ts';
+import { ExecutionInput, isDryRun } from '../contract/execution.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { CaughtError, RunState } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { readLaterChecks } from '../health/io/read-later-checks.ts';
-import { isOutdated, isRecent, servedSinceAssessment } from '../health/signs-at-close.ts';
+import { isAssessmentOutdated, isAssessmentRecent, servedSinceAssessment } from '../health/signals-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -14,11 +14,11 @@ import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
 import { separationCommand } from '../paging/pages/lines.ts';
 import { renderPage } from '../paging/pages/page.ts';
-import { helpPage, promotionCommand, wasOverBefore } from '../paging/pages/run-failed.ts';
+import { helpPage, promotionCommand, recoveredWithoutRun } from '../paging/pages/run-failed.ts';
 import type { Ports } from '../ports.ts';
-import { remedyOf } from '../shared/errors.ts';
-import { isRedriven, ownerOf } from '../state/claim.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getRemedy } from '../shared/errors.ts';
+import { getClaimOwner, isRedriven } from '../state/claim.ts';
+import { getDatastore } from '../state/observation.ts';
 
 /** Whether an operator responded to an approval request in this run, and is therefore waiting for the result. */
 const wasAnswered = ({ approval, separationApproval }: Partial<RunState>): boolean =>
@@ -27,10 +27,10 @@ const wasAnswered = ({ approval, separationApproval }: Partial<RunState>): boole
 /** Everything that the workflow collected before it failed. If the first state failed, that is only the request. */
 export const AskForHelpInput = z.object({
   state: RunState.partial().extend({ error: CaughtError, datastore: z.unknown().optional() }),
-  execution: GivenExecution,
+  execution: ExecutionInput,
 });
 
-type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>;
+type HandlerPorts = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>;
 
 /**
  * Task state `AskForHelp`: reports what was done, what was not done, and what to do next.
@@ -40,33 +40,35 @@ type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>;
  * start a new run.
  */
 export const askForHelp =
-  (ports: Used, { region, config }: Settings) =>
+  (ports: HandlerPorts, { region, config }: Settings) =>
   async ({ state, execution }: z.infer<typeof AskForHelpInput>): Promise<{ told: string[] }> => {
     const { bus, clock, journal, log, pager } = ports;
     const datastore = knownName(state, Object.keys(config.datastores));
-    const owner = state.run?.execution.id ?? ownerOf(execution);
+    const owner = state.run?.execution.id ?? getClaimOwner(execution);
     const [incident, later] = await Promise.all([
       datastore === undefined ? undefined : journal.readIncident(datastore).catch(() => 'unreadable' as const),
-      datastore !== undefined && isOutdated(state.assessment, clock.now()) ? readLaterChecks(journal, datastore) : {},
+      datastore !== undefined && isAssessmentOutdated(state.assessment, clock.now())
+        ? readLaterChecks(journal, datastore)
+        : {},
     ]);
-    const noted = incident === 'unreadable' ? undefined : incident?.intent;
-    const intent = incident === 'unreadable' ? incident : noted?.owner === owner ? noted : undefined;
-    const over = incident === 'unreadable' ? undefined : incident?.outage?.servedSince;
-    const servedSince = servedSinceAssessment(over, state.assessment);
+    const recorded = incident === 'unreadable' ? undefined : incident?.intent;
+    const intent = incident === 'unreadable' ? incident : recorded?.owner === owner ? recorded : undefined;
+    const recoveredAt = incident === 'unreadable' ? undefined : incident?.outage?.servedSince;
+    const servedSince = servedSinceAssessment(recoveredAt, state.assessment);
     const page = (outage: string | undefined) =>
       helpPage({
         region,
         execution: execution.id,
         datastore,
         error: state.error,
-        remedy: remedyOf(state.error.Error),
+        remedy: getRemedy(state.error.Error),
         state,
         intent,
         servedSince,
         later,
         now: clock.now(),
-        byHand: datastore === undefined ? undefined : promotionCommand(datastoreOf(config, datastore), region),
-        lastResort: datastore === undefined ? undefined : separationCommand(datastoreOf(config, datastore), region),
+        byHand: datastore === undefined ? undefined : promotionCommand(getDatastore(config, datastore), region),
+        lastResort: datastore === undefined ? undefined : separationCommand(getDatastore(config, datastore), region),
         outage,
       });
     const { notified } = await notifyAll(log, {
@@ -76,10 +78,12 @@ export const askForHelp =
           ? pager.page(page(undefined))
           : pageOnce(ports, {
               datastore,
-              topic: wasOverBefore({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
+              topic: recoveredWithoutRun({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
               // `Reconcile` starts the next run within minutes, so the same failure is paged only once an hour.
               skipsDeduplication: state.run?.trigger !== 'automatic' || wasAnswered(state),
-              since: isRecent(state.assessment, clock.now()) ? state.assessment?.evidence.badSince : undefined,
+              since: isAssessmentRecent(state.assessment, clock.now())
+                ? state.assessment?.evidence.badSince
+                : undefined,
               page,
             }));
       },

@@ -8,30 +8,30 @@ import { secrets } from '../aws/secrets.ts';
 import { subscribers } from '../aws/subscribers.ts';
 import { topology } from '../aws/topology.ts';
 import { ClaimLost } from '../contract/errors.ts';
-import type { Decision, Move, Objection } from '../contract/evidence.ts';
+import type { Decision, GuardViolation, SwitchoverEvidence } from '../contract/evidence.ts';
 import { type Assessment, isDryRun, type Run } from '../contract/execution.ts';
-import { awayOf } from '../contract/game-day-setup.ts';
+import { getGameDayTarget } from '../contract/game-day-setup.ts';
 import { gameDayRequester } from '../contract/request.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
-import { afterDecline, isSeparationAsked, promotionProposed } from '../decision/approval.ts';
-import { darkMembers } from '../decision/assess.ts';
-import { afterAssessment, decide, questionFirst } from '../decision/decide.ts';
-import { maxMissingMs, missingMs } from '../decision/replication.ts';
+import { applyRecentDecline, isSeparationRequested, proposePromotion } from '../decision/approval.ts';
+import { listUnreachableMembers } from '../decision/assess.ts';
+import { chooseNextState, decide, findApprovalReason } from '../decision/decide.ts';
+import { maxPersistenceWaitMs, remainingPersistenceMs } from '../decision/replication.ts';
 import { planCalls } from '../failover/dry-run.ts';
-import { plannedDns, readDnsObstacle } from '../failover/io/planned-dns.ts';
-import { assessWithDns } from '../health/assessed.ts';
-import { whoCanWrite } from '../health/availability.ts';
+import { plannedDns, readDnsBlocker } from '../failover/io/planned-dns.ts';
+import { assessWithDns } from '../health/assess-observation.ts';
+import { evaluateAvailability } from '../health/availability.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
-import { signsOf } from '../health/signs.ts';
+import { signalsFromEvidence } from '../health/signals.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import type { PlannedDns } from '../publication/cannot-follow.ts';
-import { readinessNow } from '../readiness/io/run-checks.ts';
+import type { PlannedDns } from '../publication/dns-blockers.ts';
+import { getCurrentReadiness } from '../readiness/io/run-checks.ts';
 import { newClaim, stopIfRedriven } from '../state/claim.ts';
-import { datastoreOf, type Observation } from '../state/observation.ts';
+import { getDatastore, type Observation } from '../state/observation.ts';
 import { tryFence } from '../switchover/io/fence.ts';
 
 /**
@@ -44,7 +44,7 @@ export const assessHealth =
   (ports: EvidencePorts & Pick<Ports, 'clusterSettings' | 'log' | 'records' | 'subscribers'>, settings: Settings) =>
   async ({ state: { run, assessment: before }, redrive }: StepInput): Promise<Assessment> => {
     stopIfRedriven({ run, redrive });
-    const datastore = datastoreOf(settings.config, run.datastore);
+    const datastore = getDatastore(settings.config, run.datastore);
     const observation = await observeOutage(ports, settings, run);
     const planned = isDryRun(run) ? plannedDns(ports, observation) : undefined;
     const trial = run.mode === 'switchover' ? await tryMove(ports, { run, observation, planned }) : undefined;
@@ -55,20 +55,20 @@ export const assessHealth =
       badSince: before?.evidence.badSince,
     });
     const decided = decide(evidence, datastore.policy, ports.clock.now().getTime());
-    const decision = afterDecline(decided, {
+    const decision = applyRecentDecline(decided, {
       request: observation.incident.approval,
-      asks: promotionProposed(run.datastore, { decision: decided, evidence }),
+      asks: proposePromotion(run.datastore, { decision: decided, evidence }),
       trigger: run.trigger,
       badSince: evidence.badSince,
       seconds: datastore.policy.approval,
       now: ports.clock.now(),
     });
     const isAlmostPersistent =
-      questionFirst(evidence, decision.waived) === undefined &&
-      missingMs(evidence, datastore, ports.clock.now().getTime()) <= maxMissingMs;
+      findApprovalReason(evidence, decision.waived) === undefined &&
+      remainingPersistenceMs(evidence, datastore, ports.clock.now().getTime()) <= maxPersistenceWaitMs;
     const wouldCancelSeparationRequest =
-      run.claim === 'contended' && isSeparationAsked(observation.incident.approval, ports.clock.now());
-    const next = wouldCancelSeparationRequest ? 'close' : afterAssessment(decision, run, isAlmostPersistent);
+      run.claim === 'contended' && isSeparationRequested(observation.incident.approval, ports.clock.now());
+    const next = wouldCancelSeparationRequest ? 'close' : chooseNextState(decision, run, isAlmostPersistent);
     logDecision(ports, { run, decision, switchNote: evidence.switchNote });
     await settleClaim(ports, run, next);
     return {
@@ -80,11 +80,11 @@ export const assessHealth =
       ...(planned && {
         plan: planCalls(observation, await planned, run),
         readiness: [
-          ...(await readinessNow(ports, {
+          ...(await getCurrentReadiness(ports, {
             settings,
             observation,
             memory: observation.memory,
-            isServed: whoCanWrite(signsOf(evidence)).state === 'served',
+            isServed: evaluateAvailability(signalsFromEvidence(evidence)).state === 'served',
           })),
         ],
       }),
@@ -105,14 +105,15 @@ interface Trial {
 const tryMove = async (
   ports: EvidencePorts & Pick<Ports, 'records'>,
   { run, observation, planned }: Trial,
-): Promise<Omit<Move, 'dark'>> => {
+): Promise<Omit<SwitchoverEvidence, 'dark'>> => {
   const isAllowed = run.allowStaleDns === true;
-  if (darkMembers(observation).length > 0) return { dns: { isAllowed } };
+  if (listUnreachableMembers(observation).length > 0) return { dns: { isAllowed } };
   // A game day must end in the home Region, whatever has happened to DNS since it started.
-  const isWayHome = run.requestedBy === gameDayRequester && awayOf(observation.datastore) !== observation.here;
+  const isFailback =
+    run.requestedBy === gameDayRequester && getGameDayTarget(observation.datastore) !== observation.here;
   const [fence, obstacle] = await Promise.all([
     run.fence === false ? {} : tryFence(ports, { observation, execution: run.execution.id }),
-    isWayHome ? undefined : readDnsObstacle(ports, { observation, planned: planned ?? plannedDns(ports, observation) }),
+    isFailback ? undefined : readDnsBlocker(ports, { observation, planned: planned ?? plannedDns(ports, observation) }),
   ]);
   return { ...fence, dns: { isAllowed, ...(obstacle !== undefined && { obstacle }) } };
 };
@@ -126,10 +127,10 @@ const logDecision = (
   { run, decision, switchNote }: { run: Run; decision: Decision; switchNote: string | undefined },
 ): void => {
   const { action, reason, objections, waived } = decision;
-  const named = (guards: readonly Objection[]) => guards.map((one) => `${one.guard}: ${one.reason}`);
+  const formatGuards = (guards: readonly GuardViolation[]) => guards.map((one) => `${one.guard}: ${one.reason}`);
   const { datastore, requestedBy } = run;
-  const about = { datastore, execution: run.execution.name, requestedBy, action, reason, switchNote };
-  log.info('decided', { ...about, objections: named(objections), waived: named(waived) });
+  const logContext = { datastore, execution: run.execution.name, requestedBy, action, reason, switchNote };
+  log.info('decided', { ...logContext, objections: formatGuards(objections), waived: formatGuards(waived) });
 };
 
 /**
@@ -145,9 +146,9 @@ const settleClaim = async ({ journal, clock }: EvidencePorts, run: Run, next: As
   }
   if (claim !== 'contended' || next !== 'promote') return;
   const { claim: found } = await journal.readIncident(datastore);
-  const mine = newClaim(owner, clock.now());
+  const newLock = newClaim(owner, clock.now());
   const free = found === undefined || found.yielding || found.owner === owner;
-  if (!free || !(await journal.claim(datastore, { claim: mine, from: found })))
+  if (!free || !(await journal.claim(datastore, { claim: newLock, from: found })))
     throw new ClaimLost(`${found?.owner ?? 'another run'} holds the lock on ${datastore} and is no longer waiting`);
 };
 

@@ -2,36 +2,36 @@ import { parameters } from '../aws/parameters.ts';
 import { restarts } from '../aws/restarts.ts';
 import { GameDayInput, type Rollouts } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
-import { rolloutAfter } from '../game-day/rollout.ts';
+import { trackRollout } from '../game-day/rollout.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { askRegions } from '../restart/io/ask-regions.ts';
+import { readRegionServices } from '../restart/io/read-region-services.ts';
 import type { Restarts } from '../restart-ports.ts';
 import { readPublished } from '../state/io/read-published.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getDatastore } from '../state/observation.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 
-type Used = Pick<Ports, 'clock' | 'parameters'> & { readonly restarts: Restarts };
+type HandlerPorts = Pick<Ports, 'clock' | 'parameters'> & { readonly restarts: Restarts };
 
 /**
  * Task state `AwaitServices`: after each move in a game day, checks whether the ECS services in every Region have
  * picked up the new endpoint. Does not change anything. The workflow polls it.
  */
 export const awaitServices =
-  (ports: Used, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state: { day, movedHome, rollouts } }: GameDayInput): Promise<Rollouts> => {
     const name = day.datastore;
-    const datastore = datastoreOf(config, name);
+    const datastore = getDatastore(config, name);
     const [published, regions] = await Promise.all([
       readPublished(ports, { here, name, datastore }),
-      askRegions(ports, datastore),
+      readRegionServices(ports, datastore),
     ]);
-    const way = movedHome ? 'home' : 'away';
+    const direction = movedHome ? 'home' : 'away';
     const facts = { regions, published: highestPublished({ published }), now: ports.clock.now() };
-    const rollout = rolloutAfter(rollouts?.[way], { ...facts, to: day[way] });
-    return { ...rollouts, [way]: rollout, isOver: rollout.isOver };
+    const rollout = trackRollout(rollouts?.[direction], { ...facts, to: day[direction] });
+    return { ...rollouts, [direction]: rollout, isOver: rollout.isOver };
   };
 
 export const awaitServicesStep = step(GameDayInput, { clock, parameters, restarts }, awaitServices);

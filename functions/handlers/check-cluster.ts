@@ -5,20 +5,20 @@ import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { cacheOf, clusterOfRun, isUsable } from '../backups/catalog.ts';
+import { getBackedUpCache, getRunClusterId, isUsable } from '../backups/catalog.ts';
 import { warmUpFindings } from '../backups/checks/check-prerequisites.ts';
-import { describe } from '../backups/checks/findings.ts';
-import { clusterOf, isSame } from '../backups/clusters.ts';
+import { formatRestoreFinding } from '../backups/checks/findings.ts';
+import { isSameCluster, toCluster } from '../backups/clusters.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
-import { judgeCluster, judgeShards } from '../backups/restore/judge-restored.ts';
+import { evaluateRestoredCluster, evaluateRestoredShards } from '../backups/restore/evaluate-restored.ts';
 import { restoringPage } from '../backups/restore/restore-pages.ts';
 import { closedPortNote, withState } from '../backups/restore/test-notes.ts';
-import { datastoreBehind, idsIn } from '../contract/backup-clusters.ts';
+import { clusterIdsInRegion, findBackedUpDatastore } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { RestoreFailed } from '../contract/errors.ts';
-import { traitsOf } from '../contract/kinds.ts';
+import { getKindTraits } from '../contract/kinds.ts';
 import { names } from '../contract/names.ts';
-import { type ClusterCheck, type Restoration, RestoreInput, type RestoreState } from '../contract/restore.ts';
+import { type ClusterCheck, type OpenedRestore, RestoreInput, type RestoreState } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
@@ -29,12 +29,12 @@ import type { MemberView } from '../ports.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { attempt, valueIfAnswered } from '../shared/call-result.ts';
-import { ended } from '../shared/sentence.ts';
-import { dateOf, durationOf, hourMs, minuteMs } from '../shared/time.ts';
+import { withFullStop } from '../shared/sentence.ts';
+import { formatDateTime, formatDuration, hourMs, minuteMs } from '../shared/time.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
-import { clusterNamedBy } from '../state/named-cluster.ts';
+import { getPublishedCluster } from '../state/named-cluster.ts';
 
-type Used = Pick<
+type HandlerPorts = Pick<
   BackupPorts,
   'clock' | 'clusters' | 'functions' | 'log' | 'pager' | 'parameters' | 'prerequisites' | 'secrets' | 'topology'
 >;
@@ -53,48 +53,50 @@ const readableWithinMs = 10 * minuteMs;
  * workflow polls it until the check passes.
  */
 export const checkCluster =
-  (ports: Used, settings: Settings) =>
+  (ports: HandlerPorts, settings: Settings) =>
   async ({ state }: RestoreInput): Promise<ClusterCheck> => {
     const { restore } = state;
     const { config, region: here } = settings;
-    const cache = cacheOf(config, restore.cache);
-    const id = clusterOfRun(settings, restore);
+    const cache = getBackedUpCache(config, restore.cache);
+    const id = getRunClusterId(settings, restore);
     const [found, real] = await Promise.all([
       ports.clusters.read(id),
       restore.test ? readRealRestore(ports, cache, { ...restore, region: here }) : undefined,
     ]);
     const run = { ...restore, replicationGroupId: id };
-    const yielded = judgeCluster(run, { found, real });
+    const yielded = evaluateRestoredCluster(run, { found, real });
     if (yielded) return yielded;
     const status = `${id} is ${found?.status}`;
     const afterMs = ports.clock.now().getTime() - Date.parse(restore.openedAt);
     if (afterMs > maxRestoreMs)
-      throw new RestoreFailed(`${status} and did not finish within ${durationOf(maxRestoreMs)}. Contact AWS Support`);
-    const { needsProof } = traitsOf(cache);
-    const sight = { status: String(found?.status), afterMs };
-    const record = needsProof && restore.test && { seen: withState(state.cluster?.seen ?? [], sight) };
-    if (!isUsable(found?.status)) return { ...(await waiting(ports, state, status)), ...record };
+      throw new RestoreFailed(
+        `${status} and did not finish within ${formatDuration(maxRestoreMs)}. Contact AWS Support`,
+      );
+    const { needsProof } = getKindTraits(cache);
+    const observedState = { status: String(found?.status), afterMs };
+    const record = needsProof && restore.test && { seen: withState(state.cluster?.seen ?? [], observedState) };
+    if (!isUsable(found?.status)) return { ...(await reportProgress(ports, state, status)), ...record };
 
     const [member, isUnused] = await Promise.all([
       ports.topology.readMember(here, id),
       restore.test || areClientsElsewhere(ports, settings, run),
     ]);
-    const order = { id, here, name: restore.cache, datastore: cache, canary: restore.test === true };
+    const touchRequest = { id, here, name: restore.cache, datastore: cache, canary: restore.test === true };
     const shards =
-      member.outcome === 'answered' ? await touchCluster(ports, { ...order, member: member.value }) : member;
+      member.outcome === 'answered' ? await touchCluster(ports, { ...touchRequest, member: member.value }) : member;
     const now = ports.clock.now();
-    const judged = { ...judgeShards(run, { shards, isUnused, needsProof, now }), ...record };
-    if (judged.measured) {
+    const result = { ...evaluateRestoredShards(run, { shards, isUnused, needsProof, now }), ...record };
+    if (result.measured) {
       await requireWarmUp(ports, cache, here);
       const closed = await tryReaderPort(ports, restore.cache, valueIfAnswered(member));
-      if (closed) return { ...judged, seen: [...(judged.seen ?? []), closed] };
+      if (closed) return { ...result, seen: [...(result.seen ?? []), closed] };
     }
-    if (judged.isOver) return judged;
+    if (result.isOver) return result;
     const availableAt = state.cluster?.availableAt ?? now.toISOString();
     if (now.getTime() - Date.parse(availableAt) <= readableWithinMs)
-      return { ...judged, ...(await waiting(ports, state, judged.detail)), availableAt };
+      return { ...result, ...(await reportProgress(ports, state, result.detail)), availableAt };
     throw new RestoreFailed(
-      `${ended(judged.detail)} This has been the case since ${dateOf(availableAt)}. Check that its security groups and authentication settings allow ${names.touchCache(restore.cache)} to connect`,
+      `${withFullStop(result.detail)} This has been the case since ${formatDateTime(availableAt)}. Check that its security groups and authentication settings allow ${names.touchCache(restore.cache)} to connect`,
     );
   };
 
@@ -102,36 +104,42 @@ export const checkCluster =
  * Finds a cluster in this Region that a real restore has created. The cluster that clients used before the test does
  * not count.
  */
-const readRealRestore = async (ports: Used, cache: BackedUpCache, { region, inUse }: Restoration) => {
+const readRealRestore = async (ports: HandlerPorts, cache: BackedUpCache, { region, inUse }: OpenedRestore) => {
   const read = async (id: string) => {
     const found = await ports.clusters.read(id);
-    return isSame(inUse && clusterOf(cache, inUse), { region, id }) && found?.status !== 'creating' ? undefined : found;
+    return isSameCluster(inUse && toCluster(cache, inUse), { region, id }) && found?.status !== 'creating'
+      ? undefined
+      : found;
   };
-  return (await Promise.all(idsIn(cache, region).map(read))).find((found) => found);
+  return (await Promise.all(clusterIdsInRegion(cache, region).map(read))).find((found) => found);
 };
 
 /** Returns false if the clients' location is unknown. A datastore's backup copy never has clients. */
-const areClientsElsewhere = async (ports: Used, { config, region }: Settings, run: Restoration): Promise<boolean> => {
+const areClientsElsewhere = async (
+  ports: HandlerPorts,
+  { config, region }: Settings,
+  run: OpenedRestore,
+): Promise<boolean> => {
   const { cache: name, replicationGroupId: id } = run;
-  const cache = cacheOf(config, name);
-  if (datastoreBehind(config, cache) !== undefined) return true;
+  const cache = getBackedUpCache(config, name);
+  if (findBackedUpDatastore(config, cache) !== undefined) return true;
   const parameter = valueIfAnswered(await readPublishedIn(ports, { region, name }));
-  return parameter !== undefined && !isSame(clusterNamedBy(cache, parameter), { region, id });
+  return parameter !== undefined && !isSameCluster(getPublishedCluster(cache, parameter), { region, id });
 };
 
 /** A real restore would invoke the `warmUp` function next, so a test fails if that function does not exist. */
-const requireWarmUp = async (ports: Used, { restore }: BackedUpCache, region: string): Promise<void> => {
+const requireWarmUp = async (ports: HandlerPorts, { restore }: BackedUpCache, region: string): Promise<void> => {
   const settings = restore[region];
   if (!settings?.warmUp) return;
   const { warmUp } = settings;
   const exists = await attempt(() => ports.prerequisites.hasFunction(warmUp));
   const missing = warmUpFindings(exists, { region, settings }).find(isBlocking);
-  if (missing) throw new RestoreFailed(describe(missing));
+  if (missing) throw new RestoreFailed(formatRestoreFinding(missing));
 };
 
 /** Returns a note if the cache has a second port that does not respond. Never rejects. */
 const tryReaderPort = async (
-  ports: Used,
+  ports: HandlerPorts,
   name: string,
   member: MemberView | undefined,
 ): Promise<string | undefined> => {
@@ -142,7 +150,11 @@ const tryReaderPort = async (
 };
 
 /** Reports a real restore's progress every hour, because ElastiCache may take that long. */
-const waiting = async (ports: Used, { restore, cluster }: RestoreState, detail: string): Promise<ClusterCheck> => {
+const reportProgress = async (
+  ports: HandlerPorts,
+  { restore, cluster }: RestoreState,
+  detail: string,
+): Promise<ClusterCheck> => {
   const now = ports.clock.now();
   const toldAt = cluster?.toldAt ?? restore.openedAt;
   const isDue = !restore.test && now.getTime() - Date.parse(toldAt) >= repeatMs;

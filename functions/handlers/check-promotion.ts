@@ -15,11 +15,11 @@ import { type Incident, type Intent, isPromotion } from '../contract/journal.ts'
 import { type CaughtError, type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { wasSeparationDeclined } from '../decision/approval.ts';
-import { lostKeys } from '../decision/candidate.ts';
-import { describeUndone, isUndone } from '../decision/promoted.ts';
+import { detectKeyLoss } from '../decision/candidate.ts';
+import { describeRevertedPromotion, isPromotionReverted } from '../decision/promoted.ts';
 import { watchPromotion } from '../failover/io/watch-promotion.ts';
-import { type PromotionObservation, promotionProgress, whyOver } from '../failover/promotion-status.ts';
-import { mayAskForSeparation, secondSeparationDoubt } from '../failover/separation.ts';
+import { findWaitFailure, type PromotionObservation, promotionProgress } from '../failover/promotion-status.ts';
+import { findSecondSeparationBlocker, mayRequestSeparation } from '../failover/separation.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -27,12 +27,12 @@ import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { describeCaught, describeError, errorMessage } from '../shared/errors.ts';
 import { newClaim, stopIfRedriven } from '../state/claim.ts';
-import { datastoreOf, type Subject } from '../state/observation.ts';
-import { localShards } from '../state/own-region.ts';
-import { primaryIn } from '../state/roles.ts';
+import { localShards } from '../state/local-region.ts';
+import { type DatastoreContext, getDatastore } from '../state/observation.ts';
+import { getReportedPrimary } from '../state/roles.ts';
 import { maintainFence } from '../switchover/io/hold-fence.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'secrets' | 'topology'>;
+type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'secrets' | 'topology'>;
 
 /**
  * Task state `CheckPromotion`: reads the result of the recorded call, which is a promotion or a separation. The
@@ -44,13 +44,13 @@ type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'secrets' | 'topolog
  * timeout has passed. If a separation is possible as a last resort, it reports that instead of failing.
  */
 export const checkPromotion =
-  (ports: Used, settings: Settings) =>
+  (ports: HandlerPorts, settings: Settings) =>
   async ({ state, redrive }: StepInput): Promise<PromotionCheck> => {
     stopIfRedriven({ run: state.run, redrive });
     const { run, promotionError } = state;
-    const datastore = datastoreOf(settings.config, run.datastore);
+    const datastore = getDatastore(settings.config, run.datastore);
     const incident = await ports.journal.readIncident(run.datastore);
-    const intent = ownIntent(incident, run.execution.id, promotionError);
+    const intent = getRunIntent(incident, run.execution.id, promotionError);
     const subject = { here: settings.region, name: run.datastore, datastore };
     if (state.check?.awaitsRoles) return checkRoles(ports, { state, check: state.check, subject, intent });
     const isOver = (found: PromotionObservation): boolean => promotionProgress(found).state !== 'pending';
@@ -59,7 +59,8 @@ export const checkPromotion =
     const progress = promotionProgress(observed);
     const now = new Date(observed.readAt);
     const limitMs = datastore.policy.promotion * 1000;
-    const failure = progress.state === 'done' ? undefined : whyOver({ state, intent, progress, group, now, limitMs });
+    const failure =
+      progress.state === 'done' ? undefined : findWaitFailure({ state, intent, progress, group, now, limitMs });
     const fence = await maintainFence(ports, {
       state,
       observed,
@@ -68,12 +69,12 @@ export const checkPromotion =
     });
 
     if (progress.state === 'done') {
-      const lost = whyEmpty(observed, state, now);
+      const lost = findKeyLoss(observed, state, now);
       if (lost !== undefined) throw new PrimaryCameBackEmpty(lost);
-      if (state.separationError) await holdAgain(ports, state);
+      if (state.separationError) await reacquireLock(ports, state);
       const verifiedAt = now.toISOString();
       const ahead = progress.isAhead && { aheadAt: intent.aheadAt ?? verifiedAt };
-      await ports.journal.noteProgress(run.datastore, intent.epoch, { verifiedAt, ...ahead });
+      await ports.journal.recordProgress(run.datastore, intent.epoch, { verifiedAt, ...ahead });
       const { state: _, ...seen } = progress;
       return {
         done: true,
@@ -86,14 +87,14 @@ export const checkPromotion =
       };
     }
     if (state.separationError?.Error === 'ApprovalDeclined')
-      await ports.journal.noteDecline(run.datastore, run.execution.id, now.toISOString());
+      await ports.journal.recordDecline(run.datastore, run.execution.id, now.toISOString());
     const wasDeclined = wasSeparationDeclined(incident.approval, { seconds: datastore.policy.approval, now });
     const code = progress.state === 'pending' ? progress.code : undefined;
     const lastResort =
-      failure !== undefined && !wasDeclined && mayAskForSeparation({ failure, code, state, intent, datastore, group });
+      failure !== undefined && !wasDeclined && mayRequestSeparation({ failure, code, state, intent, datastore, group });
     if (failure && !lastResort) throw failure;
     // `SeparateRegion` would reject the call, so approval is not requested.
-    const second = lastResort ? secondSeparationDoubt(valueIfAnswered(group), subject) : undefined;
+    const second = lastResort ? findSecondSeparationBlocker(valueIfAnswered(group), subject) : undefined;
     if (second !== undefined)
       throw new SeparationNotCalled(withCode('SecondSeparation', `${second}; ${progress.detail}`));
     const detail = failure ? describeError(failure) : progress.detail;
@@ -107,10 +108,10 @@ export const checkPromotion =
     };
   };
 
-interface Awaiting {
+interface RolesCheckInput {
   readonly state: RunState;
   readonly check: PromotionCheck;
-  readonly subject: Subject;
+  readonly subject: DatastoreContext;
   readonly intent: Intent;
 }
 
@@ -118,20 +119,23 @@ interface Awaiting {
  * Keeps a switchover's fence up while the run publishes, until ElastiCache reports the new roles. Other Regions do not
  * copy the parameter before then. The wait ends at the policy's timeout, because clients can already write.
  */
-const checkRoles = async (ports: Used, { state, check, subject, intent }: Awaiting): Promise<PromotionCheck> => {
-  const isShown = ({ group }: PromotionObservation): boolean => primaryIn(group) === intent.to;
+const checkRoles = async (
+  ports: HandlerPorts,
+  { state, check, subject, intent }: RolesCheckInput,
+): Promise<PromotionCheck> => {
+  const isShown = ({ group }: PromotionObservation): boolean => getReportedPrimary(group) === intent.to;
   const observed = await watchPromotion(ports, { subject, intent, isOver: isShown });
-  const hasFailed = isUndone(valueIfAnswered(observed.group), intent);
+  const hasFailed = isPromotionReverted(valueIfAnswered(observed.group), intent);
   const fence = await maintainFence(ports, { state, observed, subject, stage: hasFailed ? 'failed' : 'moving' });
   const rolesShownAt = isShown(observed) ? new Date(observed.readAt).toISOString() : undefined;
-  if (rolesShownAt) await ports.journal.noteProgress(subject.name, intent.epoch, { rolesShownAt });
+  if (rolesShownAt) await ports.journal.recordProgress(subject.name, intent.epoch, { rolesShownAt });
   const isLate = observed.readAt - Date.parse(intent.calledAt) > subject.datastore.policy.promotion * 1000;
   const { awaitsRoles: _, ...before } = check;
   return {
     ...before,
     visibleAt: intent.publishedAt ?? check.visibleAt,
     ...(rolesShownAt ? { rolesShownAt } : !isLate && !hasFailed && { awaitsRoles: true }),
-    ...(hasFailed && { failure: 'AnotherRegionPromoted', detail: describeUndone(intent) }),
+    ...(hasFailed && { failure: 'AnotherRegionPromoted', detail: describeRevertedPromotion(intent) }),
     ...(fence && { fence }),
   };
 };
@@ -140,10 +144,14 @@ const checkRoles = async (ports: Used, { state, check, subject, intent }: Awaiti
  * Returns the evidence that the new primary is empty: keys that it had at the last check before the call are gone.
  * Otherwise returns undefined.
  */
-const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunState, now: Date): string | undefined => {
+const findKeyLoss = (
+  { touch, intent }: PromotionObservation,
+  { assessment }: RunState,
+  now: Date,
+): string | undefined => {
   const wasEmpty = assessment?.evidence.target.faultCodes?.includes('NoKeys');
   const { calledAt } = intent;
-  const fault = lostKeys(localShards(touch), { calledAt, now: now.getTime() });
+  const fault = detectKeyLoss(localShards(touch), { calledAt, now: now.getTime() });
   return !isPromotion(intent) || wasEmpty || fault === undefined
     ? undefined
     : `${intent.to} accepts writes but has lost its keys: ${fault}`;
@@ -153,7 +161,7 @@ const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunSt
  * Reacquires the lock for publishing, because other runs could take it while approval was pending. If another run took
  * it and has since released it, this run locks the datastore again.
  */
-const holdAgain = async ({ journal, clock }: Used, { run }: RunState): Promise<void> => {
+const reacquireLock = async ({ journal, clock }: HandlerPorts, { run }: RunState): Promise<void> => {
   const owner = run.execution.id;
   if (await journal.setYielding(run.datastore, owner, false)) return;
   if (!(await journal.claim(run.datastore, { claim: newClaim(owner, clock.now()), from: undefined })))
@@ -164,7 +172,7 @@ const holdAgain = async ({ journal, clock }: Used, { run }: RunState): Promise<v
  * Returns this run's recorded call. Without that record, this run did not promote anything, however `PromoteRegion`
  * ended.
  */
-const ownIntent = ({ intent, claim }: Incident, owner: string, error: CaughtError | undefined): Intent => {
+const getRunIntent = ({ intent, claim }: Incident, owner: string, error: CaughtError | undefined): Intent => {
   if (intent?.owner === owner) return intent;
   if (error?.Error === 'ClaimLost' || (claim && claim.owner !== owner))
     throw new ClaimLost(error ? errorMessage(error) : `${claim?.owner} holds the lock on the datastore`);

@@ -1,11 +1,11 @@
 import { bus } from '../aws/bus.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { pageRefused, type Refused } from '../backups/io/page-refused.ts';
+import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-refused.ts';
 import { backupSummary } from '../backups/summary.ts';
 import { backupPage } from '../backups/take/backup-page.ts';
 import { type BackupReport, type BackupState, CloseBackupInput } from '../contract/backup-run.ts';
-import { kindOfBackup, traitsOf } from '../contract/kinds.ts';
+import { getBackupKind, getKindTraits } from '../contract/kinds.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -13,28 +13,31 @@ import { withSummary } from '../contract/summary.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { notifyAll, throwIfNobodyNotified } from '../paging/io/notify.ts';
+import { notifyAll, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
 import { describeCaught } from '../shared/errors.ts';
-import { ended } from '../shared/sentence.ts';
+import { withFullStop } from '../shared/sentence.ts';
 
-type Used = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
+type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
 
 /**
  * Task state `CloseBackup`: emits the result as an event, and pages if the backup failed or is suspect. Safe to retry.
  */
 export const closeBackup =
-  ({ bus, clock, log, pager, snapshots }: Used, { region, config }: Settings) =>
-  async ({ state, execution }: CloseBackupInput): Promise<BackupReport | Refused> => {
+  ({ bus, clock, log, pager, snapshots }: HandlerPorts, { region, config }: Settings) =>
+  async ({ state, execution }: CloseBackupInput): Promise<BackupReport | RejectedRunOutput> => {
     const { backup, cache = 'a cache', error } = state;
     if (!backup) {
-      const refused = await pageRefused({ pager }, { workflow: names.backup, cache, region, execution, error });
+      const refused = await pageRejectedRun({ pager }, { workflow: names.backup, cache, region, execution, error });
       return withSummary('The backup could not start.', refused);
     }
     // AWS may respond in an unforeseen way for this kind of cache, and its snapshot may then be the only backup.
     const isUnexpected =
-      error?.Error === 'BackupFailed' && traitsOf({ kind: kindOfBackup(config, backup.name) }).needsProof;
-    const report = reportOf({ ...state, backup }, { region, closedAt: clock.now().toISOString(), isUnexpected });
+      error?.Error === 'BackupFailed' && getKindTraits({ kind: getBackupKind(config, backup.name) }).needsProof;
+    const report = buildBackupReport(
+      { ...state, backup },
+      { region, closedAt: clock.now().toISOString(), isUnexpected },
+    );
     const isBad = report.outcome === 'failed' || report.outcome === 'doubtful';
     const { failed } = await notifyAll(log, {
       ...(isBad && { people: () => pager.page(backupPage(report, execution, state.manifest)) }),
@@ -43,11 +46,11 @@ export const closeBackup =
       // name.
       ...(error && !state.manifest && !isUnexpected && { leftover: () => snapshots.remove(backup.name) }),
     });
-    throwIfNobodyNotified(failed);
+    throwIfPageFailed(failed);
     return withSummary(backupSummary(report), report);
   };
 
-const reportOf = (
+const buildBackupReport = (
   { backup, snapshot, manifest, pruned, error }: BackupState,
   { isUnexpected, ...facts }: { readonly region: Region; readonly closedAt: string; readonly isUnexpected: boolean },
 ): BackupReport => {
@@ -58,7 +61,7 @@ const reportOf = (
       ...(manifest && { backup: manifest.backup }),
       outcome: 'failed',
       reason: isUnexpected
-        ? `${ended(describeCaught(error))} If the snapshot ${backup.name} exists, it is kept and incurs charges.`
+        ? `${withFullStop(describeCaught(error))} If the snapshot ${backup.name} exists, it is kept and incurs charges.`
         : describeCaught(error),
     };
   if (backup.refusal !== undefined) return { ...base, outcome: 'failed', reason: backup.refusal };
@@ -71,10 +74,10 @@ const reportOf = (
   if (!manifest)
     return { ...base, outcome: 'elsewhere', reason: 'the other Region is currently responsible for backups' };
   const { backup: name, dataFrom, keys, doubt } = manifest;
-  const made = { ...base, backup: name, dataFrom, ...(keys !== undefined && { keys }) };
+  const created = { ...base, backup: name, dataFrom, ...(keys !== undefined && { keys }) };
   return doubt === undefined
-    ? { ...made, outcome: 'complete', reason: `${name} is complete` }
-    : { ...made, outcome: 'doubtful', reason: doubt };
+    ? { ...created, outcome: 'complete', reason: `${name} is complete` }
+    : { ...created, outcome: 'doubtful', reason: doubt };
 };
 
 export const closeBackupStep = step(CloseBackupInput, { bus, clock, log, pager, snapshots }, closeBackup);

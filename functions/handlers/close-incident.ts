@@ -2,16 +2,16 @@ import { bus } from '../aws/bus.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { isDryRun, type Outcome } from '../contract/execution.ts';
-import { rehearsed } from '../contract/game-day-setup.ts';
+import { rehearsalKeys } from '../contract/game-day-setup.ts';
 import { type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
 import { isOpenRequest } from '../decision/approval.ts';
-import { outcomeOf } from '../failover/outcome.ts';
-import { summaryOf } from '../failover/summary.ts';
-import { whoCanWrite } from '../health/availability.ts';
+import { buildRunOutcome } from '../failover/outcome.ts';
+import { summariseOutcome } from '../failover/summary.ts';
+import { evaluateAvailability } from '../health/availability.ts';
 import { readLaterChecks } from '../health/io/read-later-checks.ts';
-import { isOutdated, servedSinceAssessment, signsAtClose } from '../health/signs-at-close.ts';
+import { isAssessmentOutdated, servedSinceAssessment, signalsAtClose } from '../health/signals-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -19,15 +19,15 @@ import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
 import { isPausing } from '../paging/lead/game-day.ts';
 import { type OutcomePageInput, outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
-import { whyRunIsSilent } from '../paging/should-page.ts';
+import { getRunSilenceReason } from '../paging/should-page.ts';
 import { logSilence } from '../paging/silence.ts';
 import type { Ports } from '../ports.ts';
-import { dnsClientsAfter } from '../publication/dns-clients.ts';
+import { dnsClientsAfterRun } from '../publication/dns-clients.ts';
 import { nudge } from '../publication/io/nudge.ts';
 import { isRedriven } from '../state/claim.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getDatastore } from '../state/observation.ts';
 
-type Used = Pick<Ports, 'bus' | 'clock' | 'functions' | 'journal' | 'log' | 'pager'>;
+type HandlerPorts = Pick<Ports, 'bus' | 'clock' | 'functions' | 'journal' | 'log' | 'pager'>;
 
 /**
  * Task state `CloseIncident`: sends the run's result to SNS and EventBridge, records it, and releases the lock.
@@ -37,18 +37,18 @@ type Used = Pick<Ports, 'bus' | 'clock' | 'functions' | 'journal' | 'log' | 'pag
  * lists the channels that failed. A lock that was not released ends with the execution.
  */
 export const closeIncident =
-  (ports: Used, { region, config }: Settings) =>
+  (ports: HandlerPorts, { region, config }: Settings) =>
   async ({ state, redrive }: StepInput): Promise<Outcome> => {
     const { bus, clock, journal, log } = ports;
     const { run } = state;
     const closedAt = clock.now().toISOString();
-    const outcome = outcomeOf(state, { region, closedAt });
-    const datastore = datastoreOf(config, run.datastore);
+    const outcome = buildRunOutcome(state, { region, closedAt });
+    const datastore = getDatastore(config, run.datastore);
     const { replicationGroups } = datastore;
-    const dns = dnsClientsAfter(state, datastore);
+    const dns = dnsClientsAfterRun(state, datastore);
     const others = Object.keys(replicationGroups).filter((other) => other !== region);
     const settings = { cooldownSeconds: datastore.policy.cooldown, fewerWakes: config.fewerWakes };
-    const silence = whyRunIsSilent(state, outcome);
+    const silence = getRunSilenceReason(state, outcome);
     if (silence) logSilence(ports, { datastore: run.datastore, about: 'run', reason: silence });
     const isPaged = silence === undefined;
     const { notified, failed } = await notifyAll(log, {
@@ -57,14 +57,14 @@ export const closeIncident =
       }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {
-        if (isDeclined(state)) await journal.noteDecline(run.datastore, run.execution.id, closedAt);
-        await noteEnd(journal, state, outcome);
+        if (isDeclined(state)) await journal.recordDecline(run.datastore, run.execution.id, closedAt);
+        await recordOutcome(journal, state, outcome);
         if (state.promotion?.outcome === 'requested' && state.verification)
-          await journal.keep(run.datastore, rehearsed.promotion, closedAt);
+          await journal.keep(run.datastore, rehearsalKeys.promotion, closedAt);
       },
       // After a redrive, a function from the earlier attempt may still be running. The lock is kept until that function
       // is known to have ended.
-      ...(!isRedriven({ run, redrive }) && { nextRun: () => giveBack(journal, state, outcome) }),
+      ...(!isRedriven({ run, redrive }) && { nextRun: () => releaseLock(journal, state, outcome) }),
     });
     // `Reconcile` pages the reason that this run was held, and must not wait for its next scheduled pass.
     if (!isPaged && run.trigger === 'automatic' && run.claim === 'held')
@@ -72,16 +72,16 @@ export const closeIncident =
     // If no page is needed, an EventBridge failure is not a reason to ask for help.
     if (failed.some(({ way }) => way === 'people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge accepted the message');
-    const untold = failed.map(({ way, reason }) => `${way} could not be notified: ${reason}`);
-    const output = { ...outcome, degraded: [...outcome.degraded, ...untold] };
-    return withSummary(summaryOf(output, state), output);
+    const notificationFailures = failed.map(({ way, reason }) => `${way} could not be notified: ${reason}`);
+    const output = { ...outcome, degraded: [...outcome.degraded, ...notificationFailures] };
+    return withSummary(summariseOutcome(output, state), output);
   };
 
 /**
  * Releases the lock and withdraws this run's approval request, which can no longer be answered. If this run took the
  * lock from a run that is waiting for approval, that run gets it back, because its request is still open.
  */
-const giveBack = async (
+const releaseLock = async (
   journal: Ports['journal'],
   { run, approval, unapproved, separationApproval, separationError }: RunState,
   { outcome, closedAt }: Outcome,
@@ -98,7 +98,7 @@ const giveBack = async (
 };
 
 /** If the run changed something, its full state is kept permanently, because reports are built from it. */
-const noteEnd = (journal: Ports['journal'], state: RunState, outcome: Outcome): Promise<void> => {
+const recordOutcome = (journal: Ports['journal'], state: RunState, outcome: Outcome): Promise<void> => {
   const { datastore, execution } = state.run;
   return outcome.outcome === 'held' || outcome.outcome === 'planned'
     ? journal.note(datastore, execution.name, JSON.stringify(outcome))
@@ -111,7 +111,10 @@ const noteEnd = (journal: Ports['journal'], state: RunState, outcome: Outcome): 
 const isDeclined = ({ unapproved }: RunState): boolean => unapproved?.Error === 'ApprovalDeclined';
 
 /** Changes, and responses to an operator's actions, are paged immediately. */
-const pageOutcome = async (ports: Used, facts: Omit<OutcomePageInput, 'availability' | 'outage'>): Promise<void> => {
+const pageOutcome = async (
+  ports: HandlerPorts,
+  facts: Omit<OutcomePageInput, 'availability' | 'outage'>,
+): Promise<void> => {
   const { state, outcome } = facts;
   const { run, assessment, promotion } = state;
   const isHeld = outcome.outcome === 'held' || outcome.outcome === 'planned';
@@ -126,7 +129,9 @@ const pageOutcome = async (ports: Used, facts: Omit<OutcomePageInput, 'availabil
   const wasDoneBefore = !isHeld && state.separationError !== undefined && !wasAnswered;
   const reasons = outcome.objections.map(({ guard }) => guard).join(',') || (outcome.heldBy ?? '');
   const later =
-    isHeld && isOutdated(assessment, ports.clock.now()) ? await readLaterChecks(ports.journal, run.datastore) : {};
+    isHeld && isAssessmentOutdated(assessment, ports.clock.now())
+      ? await readLaterChecks(ports.journal, run.datastore)
+      : {};
   await pageOnce(ports, {
     datastore: run.datastore,
     topic: isHeld ? `held:${reasons}` : 'over',
@@ -135,17 +140,17 @@ const pageOutcome = async (ports: Used, facts: Omit<OutcomePageInput, 'availabil
     replaced: isHeld || isNoOutage || outcome.outcome === 'adopted' ? undefined : replaced,
     movingSince: run.trigger === 'planned' && !isHeld ? Date.parse(run.openedAt) : undefined,
     page: (outage, servedSince, pause) => {
-      const availability = whoCanWrite(
-        signsAtClose(assessment, {
+      const availability = evaluateAvailability(
+        signalsAtClose(assessment, {
           ...later,
           servedSince: servedSinceAssessment(servedSince, assessment),
           now: ports.clock.now(),
           heldBy: outcome.heldBy,
         }),
       );
-      const named = run.trigger === 'planned' ? undefined : outage;
+      const outageStart = run.trigger === 'planned' ? undefined : outage;
       const isGameDay = isPausing(pause, ports.clock.now().getTime());
-      return outcomePage({ ...facts, availability, outage: named, isGameDay });
+      return outcomePage({ ...facts, availability, outage: outageStart, isGameDay });
     },
   });
 };

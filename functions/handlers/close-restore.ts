@@ -3,58 +3,61 @@ import { executions } from '../aws/executions.ts';
 import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { noteRecordPaged } from '../backups/io/differences.ts';
-import { noteArrival } from '../backups/io/lineage.ts';
-import { keepLastPublished, noteTest } from '../backups/io/notes.ts';
-import { pageRefused, type Refused } from '../backups/io/page-refused.ts';
-import { keepProof } from '../backups/io/proof.ts';
+import { recordDnsPage } from '../backups/io/differences.ts';
+import { recordClientArrival } from '../backups/io/lineage.ts';
+import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-refused.ts';
+import { saveProof } from '../backups/io/proof.ts';
+import { recordRestoreTest, saveLastPublished } from '../backups/io/records.ts';
 import { restorePage } from '../backups/restore/restore-pages.ts';
 import { restoreReport } from '../backups/restore/restore-report.ts';
 import { restoreSummary } from '../backups/summary.ts';
-import { hasMovedClients, startsEmpty } from '../backups/watch/held.ts';
-import { datastoreBehind } from '../contract/backup-clusters.ts';
+import { hasMovedClients, startsEmpty } from '../backups/watch/cluster-record.ts';
+import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { names } from '../contract/names.ts';
-import type { Move } from '../contract/page.ts';
-import { Asked, CloseRestoreInput, type Restoration, type RestoreReport } from '../contract/restore.ts';
+import type { PageMove } from '../contract/page.ts';
+import { CloseRestoreInput, type OpenedRestore, RestoreOptions, type RestoreReport } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { notifyAll, pageOnce, throwIfNobodyNotified } from '../paging/io/notify.ts';
+import { notifyAll, pageOnce, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
 
-type Used = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal' | 'log' | 'objects' | 'pager'>;
+type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal' | 'log' | 'objects' | 'pager'>;
 
 /**
  * Task state `CloseRestore`: reports the result as a page and an event, and records it. A successful test is not paged.
  * After a cutover, it starts a backup. Safe to retry, although the page may then be sent twice.
  */
 export const closeRestore =
-  (ports: Used, settings: Settings) =>
-  async ({ state, execution: id }: CloseRestoreInput): Promise<RestoreReport | Refused> => {
+  (ports: HandlerPorts, settings: Settings) =>
+  async ({ state, execution: id }: CloseRestoreInput): Promise<RestoreReport | RejectedRunOutput> => {
     const { bus, clock, journal, log } = ports;
     const { region, config } = settings;
     const { restore, error } = state;
     if (!restore) {
       const { cache = 'a cache', dryRun } = state;
-      const asked = { ...Asked.parse(state), dryRun };
+      const asked = { ...RestoreOptions.parse(state), dryRun };
       const run = { workflow: names.restore, cache, asked, region, execution: id, error };
-      const refused = await pageRefused(ports, { ...run, move: asked.test ? undefined : moveOf(settings, cache) });
+      const refused = await pageRejectedRun(ports, {
+        ...run,
+        move: asked.test ? undefined : getOfferedMove(settings, cache),
+      });
       return withSummary('The restore could not start.', refused);
     }
     const report = restoreReport({ ...state, restore }, clock.now().toISOString());
     const { cache, execution } = restore;
     // These come first so that they are retried until they succeed. Without the record and the proof, a passed test
     // does not count.
-    if (report.outcome === 'passed') await noteTest(journal, report, { execution, config });
-    await keepProof(ports, settings, report);
+    if (report.outcome === 'passed') await recordRestoreTest(journal, report, { execution, config });
+    await saveProof(ports, settings, report);
     const isKept = report.endpoint !== undefined || report.outcome === 'passed';
     const published = state.published?.record;
     const { failed } = await notifyAll(log, {
       // The parameter may be lost before `WatchCaches` has seen it.
-      ...(published && { parameter: () => keepLastPublished(journal, published) }),
+      ...(published && { parameter: () => saveLastPublished(journal, published) }),
       people: async () => {
         if (restore.dryRun && isGdfDryRun(execution.name)) return;
         if (report.outcome === 'passed' || report.outcome === 'yielded') return;
@@ -64,7 +67,7 @@ export const closeRestore =
         if (report.endpoint === undefined) return ports.pager.page(page);
         return pageOnce(ports, { datastore: cache, topic: 'over', skipsDeduplication: true, page: () => page });
       },
-      ...(report.degraded.length > 0 && { record: () => noteRecordPaged(ports, cache) }),
+      ...(report.degraded.length > 0 && { record: () => recordDnsPage(ports, cache) }),
       machines: () => bus.emit({ type: 'Restore Closed', detail: report }),
       journal: () =>
         (isKept ? journal.keep : journal.note)(
@@ -73,12 +76,12 @@ export const closeRestore =
           JSON.stringify(isKept ? { ...report, state } : report),
         ),
       ...(hasMovedClients({ ...state, restore }) && {
-        lineage: () => noteArrival(ports, settings, { ...state, restore }),
+        lineage: () => recordClientArrival(ports, settings, { ...state, restore }),
         backup: () => startBackup(ports, restore),
       }),
-      ...(restore.test && error && { tests: () => noteTest(journal, report, { execution, config }) }),
+      ...(restore.test && error && { tests: () => recordRestoreTest(journal, report, { execution, config }) }),
     });
-    throwIfNobodyNotified(failed);
+    throwIfPageFailed(failed);
     return withSummary(restoreSummary(report), report);
   };
 
@@ -86,16 +89,16 @@ export const closeRestore =
  * The execution name is the same in every attempt, so only one backup starts. An empty cache was chosen deliberately,
  * so its backup is not suspect.
  */
-const startBackup = (ports: Used, restore: Restoration): Promise<unknown> => {
+const startBackup = (ports: HandlerPorts, restore: OpenedRestore): Promise<unknown> => {
   const { cache, openedAt } = restore;
   const request = { cache, afterMove: true, ...(startsEmpty(restore) && { accept: true }) };
   return ports.executions.start(`${cache}-after-move-${Date.parse(openedAt)}`, JSON.stringify(request));
 };
 
 /** A run that did not start has not located the clients, and the request may specify any cache. */
-const moveOf = ({ config, region }: Settings, name: string): Move | undefined => {
+const getOfferedMove = ({ config, region }: Settings, name: string): PageMove | undefined => {
   const [, cache] = Object.entries(config.backups ?? {}).find(([each]) => each === name) ?? [];
-  return cache && datastoreBehind(config, cache) === undefined ? { stage: 'offered', to: region } : undefined;
+  return cache && findBackedUpDatastore(config, cache) === undefined ? { stage: 'offered', to: region } : undefined;
 };
 
 export const closeRestoreStep = step(

@@ -3,17 +3,17 @@ import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
 import { secrets } from '../aws/secrets.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { cacheOf, clusterOfRun } from '../backups/catalog.ts';
+import { getBackedUpCache, getRunClusterId } from '../backups/catalog.ts';
 import { chooseBackup } from '../backups/choose-backup.ts';
-import { deletionOf } from '../backups/deletion.ts';
-import { forgetPredecessor, noteCreation } from '../backups/io/lineage.ts';
-import { orderCluster } from '../backups/io/order-cluster.ts';
+import { buildDeleteCommand } from '../backups/deletion.ts';
+import { createClusterWithFallback } from '../backups/io/create-with-fallback.ts';
+import { forgetPredecessor, recordClusterCreation } from '../backups/io/lineage.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
-import { clusterOrder } from '../backups/restore/create-cluster-request.ts';
-import { chooseSettings, fromText } from '../backups/restore/empty.ts';
-import { attemptsAt, attemptsWithoutUpgrade } from '../backups/restore/lesser-orders.ts';
+import { buildCreateRequest } from '../backups/restore/create-cluster-request.ts';
+import { chooseSettings, describeOrigin } from '../backups/restore/empty.ts';
+import { attemptsWithoutUpgrade, listCreateAttempts } from '../backups/restore/fallback-requests.ts';
 import { awsText } from '../contract/advice.ts';
-import { isTestedIn, testClusterOf } from '../contract/backup-clusters.ts';
+import { getTestClusterId, isTestedInRegion } from '../contract/backup-clusters.ts';
 import { ClusterRefused } from '../contract/errors.ts';
 import { emptyOrigin } from '../contract/lineage.ts';
 import { type ClusterCheck, RestoreInput } from '../contract/restore.ts';
@@ -22,7 +22,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { attempt, valueIfAnswered } from '../shared/call-result.ts';
-import { ended } from '../shared/sentence.ts';
+import { withFullStop } from '../shared/sentence.ts';
 
 /**
  * Task state `CreateCluster`: asks ElastiCache to create a cluster from the backup. Safe to retry and to run twice
@@ -37,53 +37,59 @@ export const createCluster =
   async ({ state: { restore } }: RestoreInput): Promise<ClusterCheck> => {
     const { clusters, secrets } = ports;
     const { config, region } = settings;
-    const cache = cacheOf(config, restore.cache);
+    const cache = getBackedUpCache(config, restore.cache);
     const { test, empty, execution, order: planned } = restore;
     const name = empty ? emptyOrigin : planned?.backup;
     if (name === undefined) throw new ClusterRefused('the run has no backup to restore');
-    const id = clusterOfRun(settings, restore);
+    const id = getRunClusterId(settings, restore);
     const found = await clusters.read(id);
     // `CheckCluster` decides what happens to a test that finds another test's cluster.
     if (found && found.backup !== name && !restore.test)
-      throw new ClusterRefused(`${id} exists and was created ${fromText(found.backup)}`);
-    if (found?.status === 'creating') await noteCreation(ports, settings, restore);
+      throw new ClusterRefused(`${id} exists and was created ${describeOrigin(found.backup)}`);
+    if (found?.status === 'creating') await recordClusterCreation(ports, settings, restore);
     if (found) return { isOver: false, detail: found.status };
 
     const backups = await readBackups(ports, settings, restore.cache);
     const backup = empty ? chooseSettings(backups) : chooseBackup(backups, name);
     if ('none' in backup) throw new ClusterRefused(backup.none);
     const made = { replicationGroupId: id, ...(test && { testedBy: execution.name }) };
-    const wanted = { cache, region, nodeType: planned?.nodeType, empty, made };
-    const [order, ofBackup] = [clusterOrder(backup, { ...wanted, runs: planned }), clusterOrder(backup, wanted)];
+    const options = { cache, region, nodeType: planned?.nodeType, empty, made };
+    const [order, ofBackup] = [
+      buildCreateRequest(backup, { ...options, runs: planned }),
+      buildCreateRequest(backup, options),
+    ];
     if (!order || !ofBackup) throw new ClusterRefused(`no restore is configured in ${region}`);
     // The cluster itself has a password only if it has no user group.
     const credentials = order.userGroups ? undefined : await secrets.credentials(restore.cache, region);
-    const attempts = [...attemptsAt(order, config.tags), ...attemptsWithoutUpgrade({ order, ofBackup }, config.tags)];
-    const ordered = { attempts, authToken: credentials?.password };
+    const attempts = [
+      ...listCreateAttempts(order, config.tags),
+      ...attemptsWithoutUpgrade({ order, ofBackup }, config.tags),
+    ];
+    const createInput = { attempts, authToken: credentials?.password };
     await forgetPredecessor(ports, settings, restore);
-    const lacks = await orderCluster(clusters, ordered).catch(async (error: unknown) => {
-      const mayBeCrowded = error instanceof ClusterRefused && !test && isTestedIn(cache, region);
-      throw mayBeCrowded
-        ? await namingTest(error, { clusters, region, id: testClusterOf(config, restore.cache) })
+    const lacks = await createClusterWithFallback(clusters, createInput).catch(async (error: unknown) => {
+      const mayCompeteWithTest = error instanceof ClusterRefused && !test && isTestedInRegion(cache, region);
+      throw mayCompeteWithTest
+        ? await addTestClusterHint(error, { clusters, region, id: getTestClusterId(config, restore.cache) })
         : error;
     });
-    await noteCreation(ports, settings, restore);
+    await recordClusterCreation(ports, settings, restore);
     return {
       isOver: false,
-      detail: lacks ?? `ElastiCache is creating ${id} ${fromText(name)}`,
+      detail: lacks ?? `ElastiCache is creating ${id} ${describeOrigin(name)}`,
       ...(lacks !== undefined && { lacks }),
     };
   };
 
 /** Adds a hint to a rejection if a test cluster may be the cause. */
-const namingTest = async (
-  refusal: ClusterRefused,
+const addTestClusterHint = async (
+  rejection: ClusterRefused,
   { clusters, region, id }: Pick<BackupPorts, 'clusters'> & { readonly region: string; readonly id: string },
 ): Promise<ClusterRefused> => {
   const cluster = valueIfAnswered(await attempt(() => clusters.read(id)));
-  if (cluster?.testedBy === undefined || cluster.globalReplicationGroupId) return refusal;
-  const hint = `The test cluster ${id} uses the same quotas and subnets. To free them: ${awsText(deletionOf({ region, id, kind: cluster.kind }))}`;
-  return new ClusterRefused(`${ended(refusal.message)} ${hint}`, { cause: refusal });
+  if (cluster?.testedBy === undefined || cluster.globalReplicationGroupId) return rejection;
+  const hint = `The test cluster ${id} uses the same quotas and subnets. To free them: ${awsText(buildDeleteCommand({ region, id, kind: cluster.kind }))}`;
+  return new ClusterRefused(`${withFullStop(rejection.message)} ${hint}`, { cause: rejection });
 };
 
 export const createClusterStep = step(RestoreInput, { clusters, journal, log, objects, secrets }, createCluster);

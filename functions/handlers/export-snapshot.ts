@@ -1,10 +1,10 @@
 import { objects } from '../aws/objects.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { inTime, isComplete } from '../backups/io/read-backups.ts';
-import { judgeExport } from '../backups/take/exported-files.ts';
+import { checkBackupDeadline, hasManifest } from '../backups/io/read-backups.ts';
+import { evaluateExport } from '../backups/take/exported-files.ts';
 import { BackupInput, type Progress } from '../contract/backup-run.ts';
-import { namesIn } from '../contract/deployment.ts';
+import { deploymentNames } from '../contract/deployment.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -19,12 +19,12 @@ export const exportSnapshot =
   (ports: Pick<BackupPorts, 'clock' | 'objects' | 'snapshots'>, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<Progress> => {
     const { objects, snapshots } = ports;
-    const bucket = namesIn(settings.config).backupBucket(settings.region);
+    const bucket = deploymentNames(settings.config).backupBucket(settings.region);
     const snapshot = await snapshots.read(backup.name);
-    if (!snapshot && (await isComplete(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
+    if (!snapshot && (await hasManifest(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
     if (!snapshot) throw new BackupFailed(`the snapshot ${backup.name} no longer exists`);
     const listed = await objects.list(bucket, backup.name);
-    const { isDue, ...progress } = judgeExport({
+    const { isDue, ...progress } = evaluateExport({
       backup: backup.name,
       bucket,
       snapshot,
@@ -32,7 +32,7 @@ export const exportSnapshot =
       now: ports.clock.now(),
     });
     if (isDue) await snapshots.export(backup.name, bucket);
-    return inTime(ports.clock, backup, progress);
+    return checkBackupDeadline(ports.clock, backup, progress);
   };
 
 export const exportSnapshotStep = step(BackupInput, { clock, objects, snapshots }, exportSnapshot);

@@ -1,9 +1,9 @@
-import { type FenceAnswer, FenceRequest, maxLeaseMs } from '../contract/fence.ts';
+import { FenceRequest, type FenceResponse, maxLeaseMs } from '../contract/fence.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { fenceShard } from '../redis/fence-shard.ts';
-import { detailOf, onEveryShard, type Surroundings } from '../redis/on-every-shard.ts';
+import { type ConnectionContext, describeShardFailures, onEveryShard } from '../redis/on-every-shard.ts';
 import { cacheNetwork } from '../redis/real-network.ts';
 
 /**
@@ -12,14 +12,14 @@ import { cacheNetwork } from '../redis/real-network.ts';
  * reported in the response.
  */
 export const fenceCache =
-  (surroundings: Surroundings) =>
-  async ({ target, until, ...asked }: FenceRequest): Promise<FenceAnswer> => {
+  (surroundings: ConnectionContext) =>
+  async ({ target, until, ...request }: FenceRequest): Promise<FenceResponse> => {
     const { results } = await onEveryShard(surroundings, target, (node, tag, codeOf) => {
       // With many shards, the last is reached seconds after the first, but its fence must end at the same time.
       const leaseMs = Math.min(maxLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
-      return fenceShard(node, { tag, codeOf, order: { ...asked, leaseMs } });
+      return fenceShard(node, { tag, codeOf, order: { ...request, leaseMs } });
     });
-    return { shards: results.flatMap(({ value }) => value ?? []), ...detailOf(results) };
+    return { shards: results.flatMap(({ value }) => value ?? []), ...describeShardFailures(results) };
   };
 
 export const fenceCacheStep = step(FenceRequest, { network: cacheNetwork, clock }, fenceCache);

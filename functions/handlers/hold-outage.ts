@@ -4,27 +4,33 @@ import { parameters } from '../aws/parameters.ts';
 import { rehearsal } from '../aws/rehearsal.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { groupIdIn } from '../contract/config-regions.ts';
+import { getReplicationGroupId } from '../contract/config-regions.ts';
 import { PlanChanged } from '../contract/errors.ts';
-import { GameDayInput, type Move } from '../contract/game-day.ts';
+import { GameDayInput, type GameDayMove } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
-import { beginOutage, continueOutage, type OutagePorts, type Rehearsed, underWay } from '../game-day/io/hold-outage.ts';
-import { whyBusy } from '../game-day/may-begin.ts';
+import {
+  beginOutage,
+  continueOutage,
+  type GameDaySubject,
+  type OutagePorts,
+  toMoveInProgress,
+} from '../game-day/io/hold-outage.ts';
 import { outageBeginsPage } from '../game-day/outage-pages.ts';
+import { findJournalBlocker } from '../game-day/preconditions.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { minuteMs, timeOf } from '../shared/time.ts';
+import { formatTime, minuteMs } from '../shared/time.ts';
 import { checkPublished } from '../state/io/check-published.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getDatastore } from '../state/observation.ts';
 import { type FenceSubject, tryFence } from '../switchover/io/fence.ts';
 
-type Used = OutagePorts & Pick<Ports, 'pager'>;
+type HandlerPorts = OutagePorts & Pick<Ports, 'pager'>;
 
 /**
  * Task state `HoldOutage`: simulates a lost primary by pausing writes in both Regions until a failover has replaced it.
@@ -32,29 +38,29 @@ type Used = OutagePorts & Pick<Ports, 'pager'>;
  * the pauses. The workflow polls it. Safe to retry.
  */
 export const holdOutage =
-  (ports: Used, { config, region: here }: Settings) =>
-  async ({ state: { day, movedAway } }: GameDayInput): Promise<Move> => {
-    const subject = { here, name: day.datastore, datastore: datastoreOf(config, day.datastore), day };
+  (ports: HandlerPorts, { config, region: here }: Settings) =>
+  async ({ state: { day, movedAway } }: GameDayInput): Promise<GameDayMove> => {
+    const subject = { here, name: day.datastore, datastore: getDatastore(config, day.datastore), day };
     const move = movedAway?.held
       ? await continueOutage(ports, subject, movedAway.held)
-      : await (movedAway ? pause : announce)(ports, subject).catch(unplayed);
+      : await (movedAway ? pause : announce)(ports, subject).catch(toNotPausedResult);
     // No soak follows, and resumed replication does not prove that the primary accepts writes.
-    return move.isOver && !move.isMoved ? { ...move, isServed: await takesWrite(ports, subject) } : move;
+    return move.isOver && !move.isMoved ? { ...move, isServed: await acceptsWrite(ports, subject) } : move;
   };
 
-const announce = async (ports: Used, subject: Rehearsed): Promise<Move> => {
+const announce = async (ports: HandlerPorts, subject: GameDaySubject): Promise<GameDayMove> => {
   const { day, datastore } = subject;
-  const observation = await readEnds(ports, subject);
+  const observation = await readEndpoints(ports, subject);
   const { obstacle, lag } = await tryFence(ports, { observation, execution: day.execution.id });
   if (typeof lag !== 'number') throw new PlanChanged(obstacle?.reason ?? `a write did not replicate to ${day.away}`);
   await ports.pager.page(outageBeginsPage(day, datastore));
   return { isOver: false, execution: '', attempt: 1 };
 };
 
-const pause = async (ports: Used, subject: Rehearsed): Promise<Move> =>
-  underWay(await beginOutage(ports, { ...subject, ...(await readEnds(ports, subject)) }));
+const pause = async (ports: HandlerPorts, subject: GameDaySubject): Promise<GameDayMove> =>
+  toMoveInProgress(await beginOutage(ports, { ...subject, ...(await readEndpoints(ports, subject)) }));
 
-const unplayed = (error: unknown): Move => {
+const toNotPausedResult = (error: unknown): GameDayMove => {
   if (!(error instanceof PlanChanged)) throw error;
   return { isOver: true, execution: '', attempt: 1, isMoved: false, end: 'NotPaused', detail: error.message };
 };
@@ -63,32 +69,32 @@ const unplayed = (error: unknown): Move => {
 const maxDelayMs = 5 * minuteMs;
 
 /** Reads the endpoints of both caches. Throws `PlanChanged` if the outage may no longer start. */
-const readEnds = async (ports: Used, subject: Rehearsed): Promise<FenceSubject> => {
+const readEndpoints = async (ports: HandlerPorts, subject: GameDaySubject): Promise<FenceSubject> => {
   const { here, name, datastore, day } = subject;
-  const [member, ownParameter, incident] = await Promise.all([
-    ports.topology.readMember(here, groupIdIn(datastore, here)),
+  const [member, localParameter, incident] = await Promise.all([
+    ports.topology.readMember(here, getReplicationGroupId(datastore, here)),
     readParameter(ports, subject),
     ports.journal.readIncident(name),
   ]);
   const now = ports.clock.now().getTime();
   if (now - Date.parse(day.openedAt) > maxDelayMs)
-    throw new PlanChanged(`the game day checks from ${timeOf(day.openedAt)} are too old`);
+    throw new PlanChanged(`the game day checks from ${formatTime(day.openedAt)} are too old`);
   if (incident.gameDayPause?.gameDay === day.execution.name)
     throw new PlanChanged('the step that paused writes failed, so the pause will end automatically');
-  const busy = whyBusy(incident, now);
+  const busy = findJournalBlocker(incident, now);
   if (busy !== undefined) throw new PlanChanged(busy);
   if (member.outcome !== 'answered') throw new PlanChanged(`the cluster in ${here} cannot be read: ${member.detail}`);
-  if (ownParameter?.primaryRegion !== day.home)
+  if (localParameter?.primaryRegion !== day.home)
     throw new PlanChanged(`the parameter in ${here} cannot be read or does not point to ${day.home}`);
-  return { ...subject, member, ownParameter };
+  return { ...subject, member, localParameter };
 };
 
-const readParameter = async (ports: Used, { here: region, name, datastore }: Rehearsed) => {
+const readParameter = async (ports: HandlerPorts, { here: region, name, datastore }: GameDaySubject) => {
   const parameter = valueIfAnswered(await readPublishedIn(ports, { region, name }));
   return parameter && checkPublished(ports, { name, datastore, parameter });
 };
 
-const takesWrite = async (ports: Used, subject: Rehearsed): Promise<boolean> => {
+const acceptsWrite = async (ports: HandlerPorts, subject: GameDaySubject): Promise<boolean> => {
   const { here, name, datastore } = subject;
   const touched = await touchCaches(ports, { here, name, datastore, parameter: await readParameter(ports, subject) });
   return valueIfAnswered(touched)?.remote?.wrote === true;

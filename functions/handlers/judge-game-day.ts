@@ -9,7 +9,7 @@ import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
 import { gameDayPage } from '../game-day/page.ts';
 import { gameDaySummary } from '../game-day/summary.ts';
-import { rehearsalsPassed, reportOf, unopened } from '../game-day/verdict.ts';
+import { buildGameDayReport, buildUnopenedState, rehearsalsPassed } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -18,24 +18,24 @@ import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { acknowledges } from '../state/acknowledgement.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getDatastore } from '../state/observation.ts';
 import { onlyPrimary } from '../state/roles.ts';
 
-type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager' | 'parameters' | 'topology'>;
+type HandlerPorts = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager' | 'parameters' | 'topology'>;
 
 /**
  * Task state `JudgeGameDay`: reports the result, whatever happened before. Safe to retry, although the page may then be
  * sent twice.
  */
 export const judgeGameDay =
-  (ports: Used, { config, region }: Settings) =>
+  (ports: HandlerPorts, { config, region }: Settings) =>
   async (input: JudgeGameDayInput): Promise<GameDayReport> => {
-    const asked = 'execution' in input ? input.state : input.state.day;
-    const { gameDays, policy, globalReplicationGroupId } = datastoreOf(config, asked.datastore);
+    const request = 'execution' in input ? input.state : input.state.day;
+    const { gameDays, policy, globalReplicationGroupId } = getDatastore(config, request.datastore);
     const state =
-      'execution' in input ? unopened(input, { home: gameDays?.home ?? region, away: region }) : input.state;
+      'execution' in input ? buildUnopenedState(input, { home: gameDays?.home ?? region, away: region }) : input.state;
     const { day } = state;
-    const report = reportOf(state, {
+    const report = buildGameDayReport(state, {
       criteria: gameDays?.criteria ?? { outage: 0 },
       policy,
       isAcknowledged: await isAcknowledged(ports, state),
@@ -61,7 +61,7 @@ export const judgeGameDay =
 
 /** Determines where the primary is. This Region's API may not reflect the last promotion yet. */
 const readPrimary = async (
-  { topology }: Used,
+  { topology }: HandlerPorts,
   { day, movedAway, movedHome }: GameDayState,
   { region, id }: { readonly region: Region; readonly id: string },
 ): Promise<Region | undefined> => {
@@ -72,12 +72,12 @@ const readPrimary = async (
   if (!movedHome?.isMoved || seen === day.home) return seen;
   // If AWS throttles this call, trust the run that failed back a few seconds ago and wrote to the home Region.
   if (group.outcome === 'refused') return day.home;
-  const atHome = valueIfAnswered(await topology.readGroup(day.home, id));
-  return atHome ? onlyPrimary(atHome) : seen;
+  const homeView = valueIfAnswered(await topology.readGroup(day.home, id));
+  return homeView ? onlyPrimary(homeView) : seen;
 };
 
 /** gdf acknowledges in every Region, whereas the command in a page acknowledges only in this one. */
-const isAcknowledged = async ({ parameters }: Used, { day, movedAway }: GameDayState): Promise<boolean> => {
+const isAcknowledged = async ({ parameters }: HandlerPorts, { day, movedAway }: GameDayState): Promise<boolean> => {
   const call = movedAway?.held?.call;
   if (!call) return false;
   const read = await parameters.readAcknowledgement(day.away, day.datastore);

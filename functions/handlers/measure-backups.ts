@@ -8,8 +8,8 @@ import { parameters } from '../aws/parameters.ts';
 import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { cachesIn } from '../backups/catalog.ts';
-import { type AheadPorts, checkAhead } from '../backups/io/check-ahead.ts';
+import { listRegionCaches } from '../backups/catalog.ts';
+import { checkRestoreReadiness, type RestoreReadinessPorts } from '../backups/io/check-restore-readiness.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, meter } from '../middleware/runtime.ts';
@@ -26,11 +26,11 @@ const Input = z.object({ source: z.string().optional() });
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
  */
 export const measureBackups =
-  (ports: AheadPorts, settings: Settings) =>
+  (ports: RestoreReadinessPorts, settings: Settings) =>
   ({ source }: z.infer<typeof Input> = {}): Promise<Record<string, number | undefined>> => {
-    const caches = cachesIn(settings.config, settings.region);
+    const caches = listRegionCaches(settings.config, settings.region);
     const isAsked = source !== 'aws.scheduler';
-    return forEvery(caches, (name, cache) => checkAhead(ports, settings, { name, cache, isAsked }));
+    return forEvery(caches, (name, cache) => checkRestoreReadiness(ports, settings, { name, cache, isAsked }));
   };
 
 export const measureBackupsStep = step(

@@ -1,9 +1,9 @@
 import { parameters } from '../aws/parameters.ts';
 import { rehearsal } from '../aws/rehearsal.ts';
-import { GameDayInput, type Move } from '../contract/game-day.ts';
+import { GameDayInput, type GameDayMove } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
 import { type MovePorts, movePrimary } from '../game-day/io/move-primary.ts';
-import { movedOnTo } from '../game-day/soak.ts';
+import { findLaterPrimary } from '../game-day/soak.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -16,10 +16,10 @@ import { readPublishedIn } from '../state/io/read-published.ts';
  */
 export const moveHome =
   (ports: MovePorts, { config }: Settings) =>
-  async ({ state: { day, movedHome } }: GameDayInput): Promise<Move> => {
+  async ({ state: { day, movedHome } }: GameDayInput): Promise<GameDayMove> => {
     // Once a switchover has started, a new primary may be the result of that switchover.
     const read = movedHome ? undefined : await readPublishedIn(ports, { region: day.away, name: day.datastore });
-    const primary = movedOnTo(day, valueIfAnswered(read));
+    const primary = findLaterPrimary(day, valueIfAnswered(read));
     if (primary === undefined)
       return movePrimary(ports, { config, day, from: day.away, to: day.home, before: movedHome });
     const detail = `an operator or a failover moved the primary to ${primary} during the soak`;

@@ -3,23 +3,23 @@ import { journal } from '../aws/journal.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { backupName, type CacheHere, cacheOf } from '../backups/catalog.ts';
-import { idOfSpare } from '../backups/clusters.ts';
-import { contentsOf } from '../backups/contents.ts';
-import { judgeParameters, readClustersIn, resolveRecord } from '../backups/io/publish.ts';
+import { backupName, getBackedUpCache, type LocalCache } from '../backups/catalog.ts';
+import { getIdIfSpare } from '../backups/clusters.ts';
+import { sumShardContents } from '../backups/contents.ts';
+import { evaluateCacheParameters, readRegionClusters, resolveRecord } from '../backups/io/publish.ts';
 import { recallParameter, traceClients } from '../backups/io/recall.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
-import { ownClusterOf } from '../backups/parameter/own-cluster.ts';
-import { isCurrent, makerOf, regionOfClients } from '../backups/take/backup-source.ts';
-import { datastoreBehind, sourcesIn } from '../contract/backup-clusters.ts';
+import { findLocalCluster } from '../backups/parameter/local-cluster.ts';
+import { chooseBackupRegion, getClientsRegion, isCurrent } from '../backups/take/backup-source.ts';
+import { findBackedUpDatastore, listBackupSources } from '../contract/backup-clusters.ts';
 import { type Backup, BackupRequest } from '../contract/backup-run.ts';
 import { intervalMs } from '../contract/backups.ts';
 import type { Datastore } from '../contract/config.ts';
 import { BackupFailed, InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { isGdfFresh } from '../contract/execution-name.ts';
-import { traitsOf } from '../contract/kinds.ts';
-import { problems } from '../contract/problems.ts';
+import { getKindTraits } from '../contract/kinds.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -31,7 +31,7 @@ import { minuteMs } from '../shared/time.ts';
 import { readPublished } from '../state/io/read-published.ts';
 import { highestPublished, isGarbled } from '../state/published-parameter.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>;
+type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>;
 
 /** The maximum clock skew between the scheduler and Step Functions. */
 const schedulerSkewMs = minuteMs;
@@ -41,14 +41,14 @@ const schedulerSkewMs = minuteMs;
  * cluster's keys, and writes the heartbeat if the cache requires proof. Safe to retry.
  */
 export const openBackup =
-  (ports: Used, settings: Settings) =>
+  (ports: HandlerPorts, settings: Settings) =>
   async ({ request, execution }: OpenInput): Promise<Backup> => {
     const { config, region: here } = settings;
     const parsed = BackupRequest.safeParse(request);
     if (!parsed.success)
-      throw new InvalidRequest(`${problems(parsed.error, 'the input')}; {"cache": "<name>"} is enough`);
+      throw new InvalidRequest(`${formatZodIssues(parsed.error, 'the input')}; {"cache": "<name>"} is enough`);
     const { cache: name, scheduledAt, accept = false, afterMove } = parsed.data;
-    const cache = cacheOf(config, name);
+    const cache = getBackedUpCache(config, name);
     if (cache.replicationGroups[here] === undefined)
       throw new InvalidRequest(`cache: ${name} has no cluster in ${here}`);
 
@@ -77,21 +77,21 @@ export const openBackup =
  * it.
  */
 const readSource = async (
-  ports: Used,
+  ports: HandlerPorts,
   { config }: Settings,
-  subject: CacheHere,
+  subject: LocalCache,
 ): Promise<Pick<Backup, 'source' | 'refusal'>> => {
   const { here, name, cache } = subject;
-  const behind = datastoreBehind(config, cache);
-  const datastore = behind === undefined ? undefined : config.datastores[behind];
+  const datastoreName = findBackedUpDatastore(config, cache);
+  const datastore = datastoreName === undefined ? undefined : config.datastores[datastoreName];
   const { maker, primary, spare } =
-    behind !== undefined && datastore
-      ? await placeOfDatastore(ports, { ...subject, name: behind, datastore })
-      : await placeOfCache(ports, subject);
-  const id = spare ?? sourcesIn(config, cache, here)[0];
+    datastoreName !== undefined && datastore
+      ? await locateDatastore(ports, { ...subject, name: datastoreName, datastore })
+      : await locateCache(ports, subject);
+  const id = spare ?? listBackupSources(config, cache, here)[0];
   if (maker === undefined)
     return {
-      refusal: `the primary of ${behind} is in ${primary}, which does not create backups, and ${cache.home} is not responding`,
+      refusal: `the primary of ${datastoreName} is in ${primary}, which does not create backups, and ${cache.home} is not responding`,
     };
   if (maker !== here || id === undefined) return {};
 
@@ -99,14 +99,16 @@ const readSource = async (
   if (result.outcome !== 'answered') throw new BackupFailed(`${id} could not be read: ${result.detail}`);
   const member = result.value;
   // All other keys may expire before a restore. The heartbeat then shows whether AWS loaded anything.
-  const { needsProof: beat } = traitsOf(cache);
+  const { needsProof: beat } = getKindTraits(cache);
   const shards =
     valueIfAnswered(await touchCluster(ports, { id, here, name, datastore: cache, member, count: true, beat })) ?? [];
   if (datastore && !isCurrent({ role: member.role, isPublished: primary === here, shards, now: ports.clock.now() }))
-    return { refusal: `${behind} does not appear to be replicating to ${id}, so its backup would contain stale data` };
+    return {
+      refusal: `${datastoreName} does not appear to be replicating to ${id}, so its backup would contain stale data`,
+    };
   const replicas = Math.max(0, ...member.shards.map(({ nodes = 1 }) => nodes - 1));
   const { cluster, port } = member;
-  const contents = { ...contentsOf(shards), ...(shards.some((shard) => shard.beat) && { hasHeartbeat: true }) };
+  const contents = { ...sumShardContents(shards), ...(shards.some((shard) => shard.beat) && { hasHeartbeat: true }) };
   return { source: { replicationGroupId: id, cluster, port, replicas, contents } };
 };
 
@@ -114,7 +116,7 @@ const readSource = async (
  * Reads the parameters in all Regions, because a Region that was unreachable may not know yet that its clients have
  * left. Its cluster would contain stale data, but its backup would be the latest.
  */
-const readParameters = async (ports: Used, subject: Parameters<typeof readPublished>[1]) => {
+const readParameters = async (ports: HandlerPorts, subject: Parameters<typeof readPublished>[1]) => {
   const published = await readPublished(ports, subject);
   const own = published.get(subject.here);
   if (own && own.outcome !== 'answered' && !isGarbled(own))
@@ -125,41 +127,45 @@ const readParameters = async (ports: Used, subject: Parameters<typeof readPublis
 /**
  * The Region that creates the backup, and the Region that clients use. `spare` is set if they use this Region's spare.
  */
-interface Place {
+interface BackupLocation {
   readonly maker: Region | undefined;
   readonly primary: Region;
   readonly spare?: string | undefined;
 }
 
-const placeOfCache = async (ports: Used, { here, name, cache }: CacheHere): Promise<Place> => {
+const locateCache = async (ports: HandlerPorts, { here, name, cache }: LocalCache): Promise<BackupLocation> => {
   const stored = await readParameters(ports, { here, name, datastore: cache });
   const recalled = await recallParameter(ports, { here, name, cache }, stored);
   const { published } = recalled;
   if (isGarbled(published.get(here))) throw new BackupFailed(`the parameter for ${name} in ${here} cannot be parsed`);
-  const judged = await judgeParameters(ports, { name, cache, published });
+  const judged = await evaluateCacheParameters(ports, { name, cache, published });
   // An unresponsive Region may have restored the cache, in which case DNS may be the only trace.
   const isCutOff = [...published.values()].some(({ outcome }) => outcome === 'dark');
   const inDns = isCutOff ? (await resolveRecord(ports, { here, name, cache })).epoch : undefined;
-  const primary = regionOfClients(judged, { home: cache.home, inDns });
+  const primary = getClientsRegion(judged, { home: cache.home, inDns });
   const doubt = primary === here ? (await traceClients(ports, recalled)).doubt : undefined;
   if (doubt) throw new BackupFailed(`cannot determine where clients write: no parameter was found, and ${doubt}`);
   if (primary !== here) return { maker: primary, primary };
-  const { id, isGuess } = ownClusterOf({ ...recalled, judged, clusters: await readClustersIn(ports, cache, here) });
+  const { id, isGuess } = findLocalCluster({
+    ...recalled,
+    judged,
+    clusters: await readRegionClusters(ports, cache, here),
+  });
   if (isGuess)
     throw new BackupFailed(
       `cannot determine where clients write: no parameter points to either of the clusters in ${here}`,
     );
-  return { maker: primary, primary, spare: idOfSpare(cache, { region: here, id }) };
+  return { maker: primary, primary, spare: getIdIfSpare(cache, { region: here, id }) };
 };
 
-const placeOfDatastore = async (
-  ports: Used,
-  { here, name, cache, datastore }: CacheHere & { datastore: Datastore },
-): Promise<Place> => {
+const locateDatastore = async (
+  ports: HandlerPorts,
+  { here, name, cache, datastore }: LocalCache & { datastore: Datastore },
+): Promise<BackupLocation> => {
   const published = await readParameters(ports, { here, name, datastore });
   const primary = highestPublished({ published })?.primaryRegion ?? cache.home;
   const silent = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
-  return { maker: makerOf({ cache, datastore, primary, silent }), primary };
+  return { maker: chooseBackupRegion({ cache, datastore, primary, silent }), primary };
 };
 
 export const openBackupStep = step(OpenInput, { clock, functions, journal, parameters, secrets, topology }, openBackup);

@@ -9,35 +9,35 @@ import { topology } from '../aws/topology.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { type GameDay, GameDayRequest } from '../contract/game-day.ts';
-import { awayOf, rehearsed } from '../contract/game-day-setup.ts';
-import type { Obstacle } from '../contract/journal.ts';
+import { getGameDayTarget, rehearsalKeys } from '../contract/game-day-setup.ts';
+import type { FailoverBlocker } from '../contract/journal.ts';
 import { parseRequest } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
-import { plannedDns, readDnsObstacle } from '../failover/io/planned-dns.ts';
+import { plannedDns, readDnsBlocker } from '../failover/io/planned-dns.ts';
 import {
+  findGameDayBlocker,
+  findOutageBlocker,
   type GameDayFacts,
   type MemberFacts,
-  type OutageFacts,
-  whyNoGameDay,
-  whyNoOutage,
-} from '../game-day/may-begin.ts';
-import { whyServicesUnready } from '../game-day/rollout.ts';
+  type SimulatedOutageFacts,
+} from '../game-day/preconditions.ts';
+import { findServiceBlocker } from '../game-day/rollout.ts';
 import { type EvidencePorts, observeDatastore, readClientAlarms } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { obstaclesIn } from '../problems/memory.ts';
-import { askRegions } from '../restart/io/ask-regions.ts';
+import { listFailoverBlockers } from '../problems/memory.ts';
+import { readRegionServices } from '../restart/io/read-region-services.ts';
 import type { Restarts } from '../restart-ports.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
 import { hourMs, minuteMs } from '../shared/time.ts';
 import { assessAcknowledgement } from '../state/acknowledgement.ts';
-import { automationInForce } from '../state/automation-switch.ts';
+import { getEffectiveAutomation } from '../state/automation-switch.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
-import { datastoreOf, type Subject } from '../state/observation.ts';
-import { highestOf, newestPromotion } from '../state/published-parameter.ts';
+import { type DatastoreContext, getDatastore } from '../state/observation.ts';
+import { latestPromotionTime, withHighestEpoch } from '../state/published-parameter.ts';
 
 /**
  * How long a game day may last in addition to the soak. This allows for two moves with several attempts each, the ECS
@@ -55,31 +55,31 @@ const minSoakAfterOutage = 2;
 const openGameDay =
   (ports: GameDayPorts, { config, region }: Settings) =>
   async ({ request, execution }: OpenInput): Promise<GameDay> => {
-    const asked = parseRequest(GameDayRequest, request);
-    const datastore = datastoreOf(config, asked.datastore);
-    const away = awayOf(datastore);
+    const parsed = parseRequest(GameDayRequest, request);
+    const datastore = getDatastore(config, parsed.datastore);
+    const away = getGameDayTarget(datastore);
     if (!datastore.gameDays || away === undefined)
-      throw new InvalidRequest(`datastore: ${asked.datastore} has no gameDays in failover.config.ts`);
+      throw new InvalidRequest(`datastore: ${parsed.datastore} has no gameDays in failover.config.ts`);
     if (away !== region)
-      throw new InvalidRequest(`datastore: game days for ${asked.datastore} must be started in ${away}`);
+      throw new InvalidRequest(`datastore: game days for ${parsed.datastore} must be started in ${away}`);
 
     const { home } = datastore.gameDays;
-    const soak = Math.max(asked.soak ?? datastore.gameDays.soak, asked.outage ? minSoakAfterOutage : 0);
-    const subject = { here: region, name: asked.datastore, datastore };
+    const soak = Math.max(parsed.soak ?? datastore.gameDays.soak, parsed.outage ? minSoakAfterOutage : 0);
+    const subject = { here: region, name: parsed.datastore, datastore };
     const [facts, outage, services] = await Promise.all([
       readGameDayFacts(ports, subject),
-      asked.outage ? readOutageFacts(ports, subject, home) : undefined,
-      askRegions(ports, datastore),
+      parsed.outage ? readOutageFacts(ports, subject, home) : undefined,
+      readRegionServices(ports, datastore),
     ]);
     const now = ports.clock.now();
-    const known = { ...facts, home, away, datastore, now: now.getTime() };
-    const published = highestOf(facts.members.map((member) => valueIfAnswered(member.published)));
+    const commonFacts = { ...facts, home, away, datastore, now: now.getTime() };
+    const published = withHighestEpoch(facts.members.map((member) => valueIfAnswered(member.published)));
     const held =
-      whyNoGameDay(known) ??
-      whyServicesUnready({ regions: services, published, now }) ??
-      (outage && whyNoOutage({ ...known, ...outage, deployment: config }));
+      findGameDayBlocker(commonFacts) ??
+      findServiceBlocker({ regions: services, published, now }) ??
+      (outage && findOutageBlocker({ ...commonFacts, ...outage, deployment: config }));
     return {
-      ...asked,
+      ...parsed,
       soak,
       home,
       away,
@@ -96,7 +96,10 @@ type GameDayPorts = EvidencePorts & Pick<Ports, 'records'> & { readonly restarts
 /**
  * Reads everything that determines whether a game day may start. Throws only if this Region's journal cannot be read.
  */
-const readGameDayFacts = async (ports: GameDayPorts, subject: Subject): Promise<Omit<GameDayFacts, 'home' | 'now'>> => {
+const readGameDayFacts = async (
+  ports: GameDayPorts,
+  subject: DatastoreContext,
+): Promise<Omit<GameDayFacts, 'home' | 'now'>> => {
   const { name, datastore } = subject;
   const [members, incident, clientAlarms, dnsObstacle] = await Promise.all([
     Promise.all(Object.keys(datastore.replicationGroups).map((region) => readMember(ports, subject, region))),
@@ -109,47 +112,49 @@ const readGameDayFacts = async (ports: GameDayPorts, subject: Subject): Promise<
 
 const readOutageFacts = async (
   ports: GameDayPorts,
-  subject: Subject,
+  subject: DatastoreContext,
   home: Region,
-): Promise<Pick<OutageFacts, 'automation' | 'hasPassedGameDay' | 'deployments' | 'promotedAt'>> => {
+): Promise<Pick<SimulatedOutageFacts, 'automation' | 'hasPassedGameDay' | 'deployments' | 'promotedAt'>> => {
   const [observation, passedAt, deployments] = await Promise.all([
     observeDatastore(ports, { ...subject, purpose: 'dns' }),
-    ports.journal.readNote(subject.name, rehearsed.gameDay),
-    Promise.all([subject.here, home].map((region) => attemptOrUnknown(() => ports.functions.deploymentIn(region)))),
+    ports.journal.readNote(subject.name, rehearsalKeys.gameDay),
+    Promise.all([subject.here, home].map((region) => attemptOrUnknown(() => ports.functions.getDeploymentId(region)))),
   ]);
   const isAcknowledged = 'by' in (assessAcknowledgement(observation) ?? {});
   return {
     automation: observation.automation,
     hasPassedGameDay: passedAt !== undefined,
     deployments,
-    promotedAt: isAcknowledged ? undefined : newestPromotion(observation),
+    promotedAt: isAcknowledged ? undefined : latestPromotionTime(observation),
   };
 };
 
 /** The same check that the switchover out of the home Region makes. */
-const checkDns = async (ports: GameDayPorts, subject: Subject): Promise<string | undefined> => {
+const checkDns = async (ports: GameDayPorts, subject: DatastoreContext): Promise<string | undefined> => {
   const observation = await observeDatastore(ports, { ...subject, purpose: 'dns' });
-  return readDnsObstacle(ports, { observation, planned: plannedDns(ports, observation) });
+  return readDnsBlocker(ports, { observation, planned: plannedDns(ports, observation) });
 };
 
-const readMember = async (ports: GameDayPorts, subject: Subject, region: Region): Promise<MemberFacts> => {
+const readMember = async (ports: GameDayPorts, subject: DatastoreContext, region: Region): Promise<MemberFacts> => {
   const { name, datastore } = subject;
   const [group, published, read, obstacles] = await Promise.all([
     ports.topology.readGroup(region, datastore.globalReplicationGroupId),
     readPublishedIn(ports, { region, name }),
     ports.parameters.readSwitch(region, name),
-    attemptOrUnknown(() => readObstacles(ports, subject, region)),
+    attemptOrUnknown(() => readBlockers(ports, subject, region)),
   ]);
-  const inForce = automationInForce(datastore.policy.automation, { read, now: ports.clock.now() });
+  const inForce = getEffectiveAutomation(datastore.policy.automation, { read, now: ports.clock.now() });
   return { region, group, published, inForce, obstacles };
 };
 
-const readObstacles = async (
+const readBlockers = async (
   { functions, journal }: GameDayPorts,
-  { here, name }: Subject,
+  { here, name }: DatastoreContext,
   region: Region,
-): Promise<readonly Obstacle[]> =>
-  region === here ? obstaclesIn(await journal.readReconcile(name)) : functions.obstaclesIn(region, name);
+): Promise<readonly FailoverBlocker[]> =>
+  region === here
+    ? listFailoverBlockers(await journal.readReconcile(name))
+    : functions.listFailoverBlockers(region, name);
 
 export const openGameDayStep = step(
   OpenInput,

@@ -14,17 +14,17 @@ import type { Ports } from '../ports.ts';
 import {
   type ClaimStep,
   claimStep,
-  isQuestionMoot,
+  getClaimOwner,
+  isApprovalObsolete,
   isReconcile,
   isUndecided,
   newClaim,
-  ownerOf,
 } from '../state/claim.ts';
 import { ownerState } from '../state/io/claim-owner.ts';
-import { datastoreOf } from '../state/observation.ts';
-import { principalOf } from '../state/principal.ts';
+import { getDatastore } from '../state/observation.ts';
+import { parsePrincipal } from '../state/principal.ts';
 
-type Used = Pick<Ports, 'clock' | 'executions' | 'journal'>;
+type HandlerPorts = Pick<Ports, 'clock' | 'executions' | 'journal'>;
 
 /**
  * Task state `OpenIncident`: validates the request and locks the datastore.
@@ -34,18 +34,18 @@ type Used = Pick<Ports, 'clock' | 'executions' | 'journal'>;
  * automatic run is making its first assessment.
  */
 export const openIncident =
-  (ports: Used, { config }: Settings) =>
+  (ports: HandlerPorts, { config }: Settings) =>
   async ({ request, execution }: OpenInput): Promise<Run> => {
     const hint = `configured datastores: ${Object.keys(config.datastores).join(', ')}`;
-    const asked = namedByPeople(ofItsMode(parseRequest(FailoverRequest, request, hint)));
-    const { policy } = datastoreOf(config, asked.datastore);
-    const owner = ownerOf(execution);
-    const trigger = triggerOf(asked);
-    const claimed = isDryRun(asked)
+    const failoverRequest = requireRequesterName(validateModeOptions(parseRequest(FailoverRequest, request, hint)));
+    const { policy } = getDatastore(config, failoverRequest.datastore);
+    const owner = getClaimOwner(execution);
+    const trigger = getTrigger(failoverRequest);
+    const claimed = isDryRun(failoverRequest)
       ? { claim: 'none' as const }
-      : await claimDatastore(ports, { datastore: asked.datastore, owner, trigger });
+      : await claimDatastore(ports, { datastore: failoverRequest.datastore, owner, trigger });
     return {
-      ...asked,
+      ...failoverRequest,
       trigger,
       execution: { ...execution, id: owner },
       openedAt: ports.clock.now().toISOString(),
@@ -55,20 +55,20 @@ export const openIncident =
     };
   };
 
-const triggerOf = ({ mode, requestedBy = '' }: FailoverRequest): Run['trigger'] => {
+const getTrigger = ({ mode, requestedBy = '' }: FailoverRequest): Run['trigger'] => {
   if (mode === 'switchover') return 'planned';
   return automaticRequesters.includes(requestedBy) ? 'automatic' : 'manual';
 };
 
 /** Rejects fields that do not apply to the request's mode (switchover or failover). */
-const ofItsMode = (asked: FailoverRequest): FailoverRequest => {
-  if (asked.mode === 'switchover') {
-    if (asked.override.length === 0) return asked;
+const validateModeOptions = (failoverRequest: FailoverRequest): FailoverRequest => {
+  if (failoverRequest.mode === 'switchover') {
+    if (failoverRequest.override.length === 0) return failoverRequest;
     throw new InvalidRequest(
       'override: a switchover does not accept overrides. To move anyway, omit mode, which makes it a failover',
     );
   }
-  const { dryRun, fence, allowStaleDns, ...failover } = asked;
+  const { dryRun, fence, allowStaleDns, ...failover } = failoverRequest;
   if (fence !== undefined)
     throw new InvalidRequest('fence: a failover never pauses writes; this option applies only to "mode": "switchover"');
   if (allowStaleDns !== undefined)
@@ -82,12 +82,13 @@ const ofItsMode = (asked: FailoverRequest): FailoverRequest => {
  * Overriding a guard that may lose data requires two people. To tell them apart, the first person must provide a name
  * in the request.
  */
-const namedByPeople = (asked: FailoverRequest): FailoverRequest => {
-  const losing = asked.override.filter((guard) => dataLosingGuards.includes(guard));
-  const isAutomatic = automaticRequesters.includes(asked.requestedBy ?? '');
-  const person = principalOf(asked.requestedBy);
-  if (losing.length === 0 || isAutomatic || asked.mode === 'dry-run' || !('problem' in person)) return asked;
-  const why = `overriding ${losing.join(', ')} may lose data, so a second person must approve it`;
+const requireRequesterName = (failoverRequest: FailoverRequest): FailoverRequest => {
+  const riskyGuards = failoverRequest.override.filter((guard) => dataLosingGuards.includes(guard));
+  const isAutomatic = automaticRequesters.includes(failoverRequest.requestedBy ?? '');
+  const person = parsePrincipal(failoverRequest.requestedBy);
+  if (riskyGuards.length === 0 || isAutomatic || failoverRequest.mode === 'dry-run' || !('problem' in person))
+    return failoverRequest;
+  const why = `overriding ${riskyGuards.join(', ')} may lose data, so a second person must approve it`;
   throw new InvalidRequest(`requestedBy: ${person.problem}; enter your own name, because ${why}`);
 };
 
@@ -98,7 +99,7 @@ const outcomes: Readonly<Record<ClaimStep, Run['claim']>> = {
 };
 
 const claimDatastore = async (
-  { journal, executions, clock }: Used,
+  { journal, executions, clock }: HandlerPorts,
   { datastore, owner, trigger }: { datastore: string; owner: string; trigger: Run['trigger'] },
 ): Promise<Pick<Run, 'claim' | 'claimedBy'>> => {
   const incident = await journal.readIncident(datastore);
@@ -109,7 +110,7 @@ const claimDatastore = async (
   // still be running.
   if (state === 'ended' && !found?.yielding)
     throw new ReconcileAtWork(`${found?.owner} has ended but may still be working on ${datastore}`);
-  const next = claimStep(found, { owner, ownerState: state, trigger, isMoot: isQuestionMoot(incident) });
+  const next = claimStep(found, { owner, ownerState: state, trigger, isMoot: isApprovalObsolete(incident) });
   if (next === 'refused') awaitDecision(incident, { trigger, now: clock.now() });
   if (next !== 'take') return { claim: outcomes[next], ...(found && { claimedBy: found.owner }) };
 

@@ -8,22 +8,22 @@ import { records } from '../aws/records.ts';
 import { restores } from '../aws/restores.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { cacheOf } from '../backups/catalog.ts';
-import { refugeOf } from '../backups/checks/refuge.ts';
+import { getBackedUpCache } from '../backups/catalog.ts';
+import { getRecoveryRegion } from '../backups/checks/recovery-region.ts';
 import { withFindings } from '../backups/io/dry-run.ts';
 import type { RestorePorts } from '../backups/io/observe-restore.ts';
 import { observeRestore } from '../backups/io/observe-restore.ts';
-import { clusterOrder } from '../backups/restore/create-cluster-request.ts';
+import { buildCreateRequest } from '../backups/restore/create-cluster-request.ts';
 import { planRestore } from '../backups/restore/plan-restore.ts';
 import { exportNote } from '../backups/restore/test-notes.ts';
 import { grownNodeType } from '../backups/restore/warnings.ts';
-import { idsIn, isTestedIn } from '../contract/backup-clusters.ts';
+import { clusterIdsInRegion, isTestedInRegion } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
-import { traitsOf } from '../contract/kinds.ts';
+import { getKindTraits } from '../contract/kinds.ts';
 import { parseRequest } from '../contract/problems.ts';
-import { type Restoration, RestoreRequest } from '../contract/restore.ts';
+import { type OpenedRestore, RestoreRequest } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -35,25 +35,25 @@ import { step } from '../middleware/step.ts';
  */
 export const openRestore =
   (ports: RestorePorts, settings: Settings) =>
-  async ({ request: input, execution }: OpenInput): Promise<Restoration> => {
+  async ({ request: input, execution }: OpenInput): Promise<OpenedRestore> => {
     const request = parseRequest(RestoreRequest, input);
     const { config, region } = settings;
-    const cache = cacheOf(config, request.cache);
-    refuseWrongRequest(request, { cache, region, execution: execution.name });
+    const cache = getBackedUpCache(config, request.cache);
+    validateRequest(request, { cache, region, execution: execution.name });
     const observed = await observeRestore(ports, settings, { request, execution });
     const { facts, clients, tests, downSince } = observed;
     const { empty } = facts.request;
     const replicationGroupId = facts.test?.id ?? facts.replicationGroupId;
     const made = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
     const { obstacles, notes, backup, ...plan } = planRestore(facts, (chosen) => {
-      const asked = request.nodeType ?? cache.restore[region]?.nodeType;
-      const nodeType = asked ?? grownNodeType({ ...facts.present }, chosen.manifest);
-      return clusterOrder(chosen, { cache, region, nodeType, runs: facts.present?.runs, empty, made });
+      const requestedType = request.nodeType ?? cache.restore[region]?.nodeType;
+      const nodeType = requestedType ?? grownNodeType({ ...facts.present }, chosen.manifest);
+      return buildCreateRequest(chosen, { cache, region, nodeType, runs: facts.present?.runs, empty, made });
     });
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;
-    const { restoredAs, needsProof } = traitsOf(cache);
+    const { restoredAs, needsProof } = getKindTraits(cache);
     const kind = (!facts.test && facts.cluster?.kind) || restoredAs;
-    const restoration: Restoration = {
+    const restoration: OpenedRestore = {
       ...facts.request,
       region,
       execution,
@@ -79,15 +79,17 @@ export const openRestore =
       : restoration;
   };
 
-const refuseWrongRequest = (
+const validateRequest = (
   { cache: name, backup, empty, clusterId, nodeType, existing, accept, keepClients, test }: RestoreRequest,
   { cache, region, execution }: { cache: BackedUpCache; region: string; execution: string },
 ): void => {
   if (cache.replicationGroups[region] === undefined)
     throw new InvalidRequest(`cache: ${name} can be restored only in ${Object.keys(cache.restore).join(', ')}`);
-  if (clusterId !== undefined && !idsIn(cache, region).includes(clusterId))
-    throw new InvalidRequest(`clusterId: in ${region}, ${name} has only ${idsIn(cache, region).join(' and ')}`);
-  if (nodeType !== undefined && !traitsOf(cache).hasNodes)
+  if (clusterId !== undefined && !clusterIdsInRegion(cache, region).includes(clusterId))
+    throw new InvalidRequest(
+      `clusterId: in ${region}, ${name} has only ${clusterIdsInRegion(cache, region).join(' and ')}`,
+    );
+  if (nodeType !== undefined && !getKindTraits(cache).hasNodes)
     throw new InvalidRequest(`nodeType: ${name} is serverless and has no nodes; omit this option`);
   if (accept && !existing)
     throw new InvalidRequest(
@@ -100,8 +102,10 @@ const refuseWrongRequest = (
   if (!test) return;
   if (existing || clusterId !== undefined)
     throw new InvalidRequest(`test: a test creates its own cluster; omit "${existing ? 'existing' : 'clusterId'}"`);
-  if (!isTestedIn(cache, region))
-    throw new InvalidRequest(`test: ${region} is the home Region of ${name}; start the test in ${refugeOf(cache)}`);
+  if (!isTestedInRegion(cache, region))
+    throw new InvalidRequest(
+      `test: ${region} is the home Region of ${name}; start the test in ${getRecoveryRegion(cache)}`,
+    );
   // The cluster's description includes the execution name, and ElastiCache accepts only plain text there.
   if (!/^[!-~]+$/.test(execution)) throw new InvalidRequest('test: the execution name must be ASCII');
 };

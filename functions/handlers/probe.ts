@@ -4,13 +4,13 @@ import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { parameters } from '../aws/parameters.ts';
 import { queue } from '../aws/queue.ts';
-import { keepingSecrets } from '../aws/secrets.ts';
+import { cachingSecrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { Settings } from '../contract/settings.ts';
 import { probeIntervalMs } from '../decision/heartbeat.ts';
 import { startRun } from '../failover/io/start-run.ts';
 import { checksToQueue, isOnTime, isQueueDelivering, type Timer } from '../health/check-times.ts';
-import { type Checked, checkOnce } from '../health/io/probe.ts';
+import { checkOnce, type ProbeSubject } from '../health/io/probe.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -18,10 +18,10 @@ import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
 import { watchPasses } from '../reconcile/io/watch-passes.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
-import { messageOf } from '../shared/errors.ts';
+import { getErrorMessage } from '../shared/errors.ts';
 import { minuteMs } from '../shared/time.ts';
-import { automationInForce } from '../state/automation-switch.ts';
-import { datastoresIn, type Subject } from '../state/observation.ts';
+import { getEffectiveAutomation } from '../state/automation-switch.ts';
+import { type DatastoreContext, listDatastoresInRegion } from '../state/observation.ts';
 
 const Input = z.object({
   /** From the schedule: the time that this invocation was scheduled for. An invalid value must not stop the checks. */
@@ -32,7 +32,7 @@ const Input = z.object({
   looks: z.number().int().min(1).max(6).optional(),
 });
 
-type Used = Pick<
+type HandlerPorts = Pick<
   Ports,
   | 'clock'
   | 'executions'
@@ -64,24 +64,24 @@ const minPauseMs = 1_000;
  * is still running.
  */
 export const probe =
-  (ports: Used, { config, region, queueUrl }: Settings) =>
+  (ports: HandlerPorts, { config, region, queueUrl }: Settings) =>
   async ({ scheduledAt, Records, looks }: z.infer<typeof Input>): Promise<{ looked: number }> => {
     const { fewerWakes } = config;
-    const all = datastoresIn(config, region).map(([name, datastore]) => ({
+    const all = listDatastoresInRegion(config, region).map(([name, datastore]) => ({
       here: region,
       name,
       datastore,
       fewerWakes,
     }));
     const fast = all.filter(({ datastore }) => datastore.profile === 'fast');
-    if (Records) return counted(Records.flatMap(({ body }) => checkOnMessage(ports, fast, body)));
+    if (Records) return countChecks(Records.flatMap(({ body }) => checkOnMessage(ports, fast, body)));
 
     const queueing = queueUrl !== undefined && scheduledAt !== undefined ? queueChecks(ports, scheduledAt) : undefined;
-    const checked = counted(
+    const checked = countChecks(
       all.map((subject) =>
         queueing && fast.includes(subject)
           ? checkUnlessQueued(ports, subject, queueing)
-          : checkOften(ports, subject, { timer: { by: 'probe' }, maxChecks: looks }),
+          : runCheckSeries(ports, subject, { timer: { by: 'probe' }, maxChecks: looks }),
       ),
     );
     if (scheduledAt !== undefined)
@@ -89,12 +89,12 @@ export const probe =
     return checked;
   };
 
-const counted = async (checks: readonly Promise<number>[]): Promise<{ looked: number }> => ({
+const countChecks = async (checks: readonly Promise<number>[]): Promise<{ looked: number }> => ({
   looked: (await Promise.all(checks)).reduce((sum, count) => sum + count, 0),
 });
 
 /** Resolves to whether the next minute's checks were queued. */
-const queueChecks = async ({ clock, log, queue }: Used, scheduledAt: string): Promise<boolean> => {
+const queueChecks = async ({ clock, log, queue }: HandlerPorts, scheduledAt: string): Promise<boolean> => {
   const intervalMs = probeIntervalMs({ profile: 'fast' });
   const checks = checksToQueue(Date.parse(scheduledAt), { now: clock.now().getTime(), intervalMs });
   try {
@@ -102,13 +102,17 @@ const queueChecks = async ({ clock, log, queue }: Used, scheduledAt: string): Pr
     await queue.send(checks.map(({ dueAt, delaySeconds }) => ({ body: new Date(dueAt).toISOString(), delaySeconds })));
     return true;
   } catch (error) {
-    log.warn('checks not queued', { reason: messageOf(error) });
+    log.warn('checks not queued', { reason: getErrorMessage(error) });
     return false;
   }
 };
 
 /** Never sends a message, and never fails, because SQS would redeliver the message when it is too late. */
-const checkOnMessage = (ports: Used, subjects: readonly Checked[], body: string): readonly Promise<number>[] => {
+const checkOnMessage = (
+  ports: HandlerPorts,
+  subjects: readonly ProbeSubject[],
+  body: string,
+): readonly Promise<number>[] => {
   const dueAt = Date.parse(body);
   if (isOnTime(dueAt, ports.clock.now().getTime()))
     return subjects.map((subject) => check(ports, subject, { timer: { by: 'queue', dueAt }, mayRepeat: true }));
@@ -117,21 +121,25 @@ const checkOnMessage = (ports: Used, subjects: readonly Checked[], body: string)
 };
 
 /** Runs the checks if it is unsure whether the queue is working, because an extra check costs little. */
-const checkUnlessQueued = async (ports: Used, subject: Checked, queueing: Promise<boolean>): Promise<number> => {
+const checkUnlessQueued = async (
+  ports: HandlerPorts,
+  subject: ProbeSubject,
+  queueing: Promise<boolean>,
+): Promise<number> => {
   const startedAt = ports.clock.now().getTime();
   const [isQueued, memory] = await Promise.all([
     queueing,
     attemptOrUnknown(() => ports.journal.readProbe(subject.name)),
   ]);
   if (isQueued && isQueueDelivering(valueIfAnswered(memory), startedAt)) return 0;
-  return checkOften(ports, subject, { timer: { by: 'fallback' }, startedAt });
+  return runCheckSeries(ports, subject, { timer: { by: 'fallback' }, startedAt });
 };
 
 /** The checks run at fixed offsets from the start, so that a slow check does not delay the later ones. */
-const checkOften = async (
-  ports: Used,
-  subject: Checked,
-  { timer, maxChecks = 6, startedAt = ports.clock.now().getTime() }: Series,
+const runCheckSeries = async (
+  ports: HandlerPorts,
+  subject: ProbeSubject,
+  { timer, maxChecks = 6, startedAt = ports.clock.now().getTime() }: SeriesOptions,
 ): Promise<number> => {
   const intervalMs = probeIntervalMs(subject.datastore);
   const total = Math.min(maxChecks, Math.floor(minuteMs / intervalMs));
@@ -145,29 +153,33 @@ const checkOften = async (
   return checks;
 };
 
-interface Series {
+interface SeriesOptions {
   readonly timer: Timer;
   readonly maxChecks?: number | undefined;
   readonly startedAt?: number;
 }
 
-interface Occasion {
+interface CheckOptions {
   readonly timer: Timer;
   readonly mayRepeat: boolean;
 }
 
 /** Resolves to the number of checks that were made: 1, or 0 after a failure. */
-const check = async (ports: Used, subject: Checked, occasion: Occasion): Promise<number> => {
+const check = async (ports: HandlerPorts, subject: ProbeSubject, options: CheckOptions): Promise<number> => {
   try {
-    await checkAndConfirm(ports, subject, occasion);
+    await checkAndConfirm(ports, subject, options);
     return 1;
   } catch (error) {
-    ports.log.warn('check failed', { datastore: subject.name, reason: messageOf(error) });
+    ports.log.warn('check failed', { datastore: subject.name, reason: getErrorMessage(error) });
     return 0;
   }
 };
 
-const checkAndConfirm = async (ports: Used, subject: Checked, { timer, mayRepeat }: Occasion): Promise<void> => {
+const checkAndConfirm = async (
+  ports: HandlerPorts,
+  subject: ProbeSubject,
+  { timer, mayRepeat }: CheckOptions,
+): Promise<void> => {
   const startedAt = ports.clock.now().getTime();
   const first = await checkOnce(ports, subject, timer);
   const endedAt = ports.clock.now().getTime();
@@ -179,16 +191,20 @@ const checkAndConfirm = async (ports: Used, subject: Checked, { timer, mayRepeat
 };
 
 /** If this fails, nothing is lost, because the alarm and `Reconcile` start the same run later. */
-const startWatching = async (ports: Used, { here, name, datastore }: Subject, since: Date): Promise<void> => {
+const startWatching = async (
+  ports: HandlerPorts,
+  { here, name, datastore }: DatastoreContext,
+  since: Date,
+): Promise<void> => {
   const read = await ports.parameters.readSwitch(here, name);
-  const { automation } = automationInForce(datastore.policy.automation, { read, now: ports.clock.now() });
+  const { automation } = getEffectiveAutomation(datastore.policy.automation, { read, now: ports.clock.now() });
   if (automation === 'off' || automation === 'unreadable') return;
   await startRun(ports, { datastore: name, since, detail: 'two consecutive checks failed' });
 };
 
 export const probeStep = step(
   Input,
-  { clock, executions, functions, journal, log, meter, pager, parameters, queue, secrets: keepingSecrets, topology },
+  { clock, executions, functions, journal, log, meter, pager, parameters, queue, secrets: cachingSecrets, topology },
   probe,
 );
 export const handler = deployed(probeStep);

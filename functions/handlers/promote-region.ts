@@ -11,24 +11,24 @@ import type { Promotion, Run } from '../contract/execution.ts';
 import type { Intent } from '../contract/journal.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
-import { coveredBy, parseApproval, promotionProposed } from '../decision/approval.ts';
-import { afterApproval, decide } from '../decision/decide.ts';
+import { parseApproval, proposePromotion, validateApproval } from '../decision/approval.ts';
+import { decide, decideAfterApproval } from '../decision/decide.ts';
 import { planChanged } from '../decision/recheck.ts';
-import { maxMissingMs, missingMs } from '../decision/replication.ts';
-import { promoteOnce, promotionOf } from '../failover/io/promote.ts';
-import { assessWithDns } from '../health/assessed.ts';
+import { maxPersistenceWaitMs, remainingPersistenceMs } from '../decision/replication.ts';
+import { promoteOnce, toPromotionOutput } from '../failover/io/promote.ts';
+import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { beganPage } from '../paging/pages/outage.ts';
+import { outageBeganPage } from '../paging/pages/outage.ts';
 import type { Ports } from '../ports.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { datastoreOf, type Observation } from '../state/observation.ts';
+import { getDatastore, type Observation } from '../state/observation.ts';
 
-type Used = EvidencePorts & Pick<Ports, 'log' | 'pager'>;
+type HandlerPorts = EvidencePorts & Pick<Ports, 'log' | 'pager'>;
 
 /**
  * Task state `PromoteRegion`: re-reads all evidence, and makes this Region the primary if the decision is unchanged.
@@ -39,50 +39,53 @@ type Used = EvidencePorts & Pick<Ports, 'log' | 'pager'>;
  * is already PRIMARY, no call is made, and only the epoch for its publication is accepted.
  */
 export const promoteRegion =
-  (ports: Used, settings: Settings) =>
+  (ports: HandlerPorts, settings: Settings) =>
   async ({ state, redrive }: StepInput): Promise<Promotion> => {
     const { run } = state;
     stopIfRedriven({ run, redrive });
     const { region } = settings;
-    const datastore = datastoreOf(settings.config, run.datastore);
-    await waitForTheRest(ports, { state, datastore });
+    const datastore = getDatastore(settings.config, run.datastore);
+    await awaitPersistence(ports, { state, datastore });
     const observation = await observeOutage(ports, settings, run);
-    const noted = observation.incident.intent;
-    const isOwn = noted?.owner === run.execution.id;
-    if (isOwn && !noted.refusedAt) return promotionOf(noted, observation.readAt);
+    const recorded = observation.incident.intent;
+    const isOwn = recorded?.owner === run.execution.id;
+    if (isOwn && !recorded.refusedAt) return toPromotionOutput(recorded, observation.readAt);
 
     const { changeSince, evidence: before } = state.assessment ?? {};
     const evidence = assessWithDns(observation, { ...run, changeSince, badSince: before?.badSince });
     const decision = decide(evidence, datastore.policy, ports.clock.now().getTime());
     const recheck = { run, observation, evidence, decision, now: ports.clock.now() };
     const answer = state.approval === undefined ? undefined : parseApproval(state.approval);
-    const { kind, approval } = confirmed(recheck, answer, isOwn ? noted : undefined);
+    const { kind, approval } = confirmAction(recheck, answer, isOwn ? recorded : undefined);
     const intent = await promoteOnce(ports, { kind, approval, owner: run.execution.id, observation, evidence });
     const { calledAt } = intent;
     const promotionSeconds = datastore.policy.promotion;
     if (kind === 'promote' && answer === undefined && run.trigger === 'automatic')
       await pageBegan(ports, { datastore: run.datastore, region, evidence, calledAt, promotionSeconds });
-    return { ...promotionOf(intent, evidence.readAt), lastCheck: { decision, evidence } };
+    return { ...toPromotionOutput(intent, evidence.readAt), lastCheck: { decision, evidence } };
   };
 
 /** Waits out the last seconds of the policy's `persistence`. All evidence is re-read afterwards. */
-const waitForTheRest = async (
-  { clock }: Used,
+const awaitPersistence = async (
+  { clock }: HandlerPorts,
   { state, datastore }: { state: StepInput['state']; datastore: Datastore },
 ): Promise<void> => {
   const { decision, evidence } = state.assessment ?? {};
   if (decision?.action !== 'wait' || !evidence) return;
-  await clock.sleep(Math.min(missingMs(evidence, datastore, clock.now().getTime()), maxMissingMs));
+  await clock.sleep(Math.min(remainingPersistenceMs(evidence, datastore, clock.now().getTime()), maxPersistenceWaitMs));
 };
 
 /**
  * Nothing waits for this page, because the promotion is already in progress. If the page fails, `Reconcile` pages
  * instead.
  */
-const pageBegan = async (ports: Used, facts: Omit<Parameters<typeof beganPage>[0], 'outage'>): Promise<void> => {
+const pageBegan = async (
+  ports: HandlerPorts,
+  facts: Omit<Parameters<typeof outageBeganPage>[0], 'outage'>,
+): Promise<void> => {
   const { datastore, evidence } = facts;
   const since = evidence.badSince ?? evidence.readAt;
-  const page = (outage = new Date(since).toISOString()) => beganPage({ ...facts, outage });
+  const page = (outage = new Date(since).toISOString()) => outageBeganPage({ ...facts, outage });
   await notifyAll(ports.log, {
     people: () => pageOnce(ports, { datastore, topic: 'began', since, page }),
   });
@@ -96,7 +99,7 @@ interface Recheck {
   readonly now: Date;
 }
 
-interface Confirmed {
+interface ConfirmedAction {
   readonly kind: 'promote' | 'adopt';
   /**
    * The recorded approval request that a promotion consumes. An adoption does not promote anything, so it neither needs
@@ -106,24 +109,24 @@ interface Confirmed {
 }
 
 /** Verifies that the second check still leads to the original decision, or to the approved change. */
-const confirmed = (
+const confirmAction = (
   { run, observation, evidence, decision, now }: Recheck,
   answer: Approval | undefined,
   refused: Intent | undefined,
-): Confirmed => {
-  const { action, ...why } = answer === undefined ? decision : afterApproval(decision, answer.waives);
+): ConfirmedAction => {
+  const { action, ...why } = answer === undefined ? decision : decideAfterApproval(decision, answer.waives);
   if (action === 'adopt') return { kind: action };
   if (action !== 'promote') throw planChanged(action, why);
   if (answer === undefined) return { kind: action };
-  const doing = promotionProposed(run.datastore, { decision, evidence });
+  const proposed = proposePromotion(run.datastore, { decision, evidence });
   const request = observation.incident.approval;
   // The approval was used for a call that was throttled, and also covers the next attempt at the same promotion.
   if (refused && request?.usedAt !== undefined) {
     const { usedAt: _, ...open } = request;
-    coveredBy(answer, { run, request: open, doing: { ...doing, epoch: request.asked.epoch }, now });
+    validateApproval(answer, { run, request: open, doing: { ...proposed, epoch: request.asked.epoch }, now });
     return { kind: action };
   }
-  return { kind: action, approval: coveredBy(answer, { run, request, doing, now }) };
+  return { kind: action, approval: validateApproval(answer, { run, request, doing: proposed, now }) };
 };
 
 export const promoteRegionStep = step(

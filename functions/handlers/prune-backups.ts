@@ -2,11 +2,11 @@ import { clusters } from '../aws/clusters.ts';
 import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { cacheOf, manifestKey } from '../backups/catalog.ts';
-import { doubtingLeftClusters, needlessBackups } from '../backups/choose-backup.ts';
+import { getBackedUpCache, manifestKey } from '../backups/catalog.ts';
+import { listExpiredBackups, markAbandonedClusterBackups } from '../backups/choose-backup.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
-import { idsIn, isTestedIn, testClusterOf } from '../contract/backup-clusters.ts';
-import { BackupInput, type Pruned } from '../contract/backup-run.ts';
+import { clusterIdsInRegion, getTestClusterId, isTestedInRegion } from '../contract/backup-clusters.ts';
+import { BackupInput, type PruneResult } from '../contract/backup-run.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -21,23 +21,29 @@ import { readPublishedIn } from '../state/io/read-published.ts';
  */
 export const pruneBackups =
   (ports: Pick<BackupPorts, 'clock' | 'clusters' | 'objects' | 'parameters'>, settings: Settings) =>
-  async ({ state: { backup } }: BackupInput): Promise<Pruned> => {
-    const cache = cacheOf(settings.config, backup.cache);
+  async ({ state: { backup } }: BackupInput): Promise<PruneResult> => {
+    const cache = getBackedUpCache(settings.config, backup.cache);
     const { config, region } = settings;
-    const ids = [...idsIn(cache, region), ...(isTestedIn(cache, region) ? [testClusterOf(config, backup.cache)] : [])];
+    const ids = [
+      ...clusterIdsInRegion(cache, region),
+      ...(isTestedInRegion(cache, region) ? [getTestClusterId(config, backup.cache)] : []),
+    ];
     const clusters = await Promise.all(ids.map((id) => ports.clusters.read(id)));
     if (clusters.some((cluster) => cluster?.status === 'creating')) return { removed: [] };
 
     const published = await readPublishedIn(ports, { region, name: backup.cache });
-    const found = doubtingLeftClusters(await readBackups(ports, settings, backup.cache), valueIfAnswered(published));
-    const needless = needlessBackups(found, { ...cache, now: ports.clock.now() });
-    for (const { name, bucket, keys } of needless) {
+    const found = markAbandonedClusterBackups(
+      await readBackups(ports, settings, backup.cache),
+      valueIfAnswered(published),
+    );
+    const expired = listExpiredBackups(found, { ...cache, now: ports.clock.now() });
+    for (const { name, bucket, keys } of expired) {
       // Delete the manifest first. A backup does not exist without it, so a partly deleted backup never looks complete.
       const manifest = manifestKey(name);
       if (keys.includes(manifest)) await ports.objects.remove(bucket, manifest);
       for (const key of keys.filter((each) => each !== manifest)) await ports.objects.remove(bucket, key);
     }
-    return { removed: needless.map(({ name }) => name) };
+    return { removed: expired.map(({ name }) => name) };
   };
 
 export const pruneBackupsStep = step(BackupInput, { clock, clusters, objects, parameters }, pruneBackups);

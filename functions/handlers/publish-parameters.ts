@@ -16,11 +16,11 @@ import { buildOwnParameter } from '../publication/io/own-parameter.ts';
 import { publishParameter } from '../publication/io/parameter.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { readHeldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
+import { readOwnIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getDatastore } from '../state/observation.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'>;
+type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'>;
 
 /**
  * Task state `PublishParameters`: publishes this Region with the run's epoch in its Parameter Store and, with
@@ -28,23 +28,23 @@ type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters'
  * which the `NudgeRegions` state does.
  */
 export const publishParameters =
-  (ports: Used, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state: { run, assessment }, redrive }: StepInput): Promise<ParametersPublished> => {
     stopIfRedriven({ run, redrive });
-    const datastore = datastoreOf(config, run.datastore);
-    const [intent, own] = await Promise.all([
-      readHeldIntent(ports, run),
+    const datastore = getDatastore(config, run.datastore);
+    const [intent, local] = await Promise.all([
+      readOwnIntent(ports, run),
       readPublishedIn(ports, { region: here, name: run.datastore }),
       stopIfSwitchedOff(ports, { here, run, datastore }),
     ]);
-    const previous = valueIfAnswered(own);
+    const previous = valueIfAnswered(local);
     const parameter = await buildOwnParameter(ports, { here, name: run.datastore, datastore, intent, previous });
     const version = await publishParameter(ports, { here, datastore, parameter, leavesEdits: true });
     const { publishedAt = ports.clock.now().toISOString() } = intent;
     const regions = regionsToNudge({ here, datastore }, assessment?.evidence);
     const [nudged] = await Promise.all([
       ports.journal
-        .noteProgress(run.datastore, intent.epoch, { publishedAt })
+        .recordProgress(run.datastore, intent.epoch, { publishedAt })
         .then(() => nudge(ports, { regions, datastore: run.datastore })),
       announcePublication(ports, { here, name: run.datastore, datastore }, parameter),
     ]);

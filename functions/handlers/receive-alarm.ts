@@ -4,21 +4,21 @@ import { monitoring } from '../aws/monitoring.ts';
 import { parameters } from '../aws/parameters.ts';
 import { metrics, names } from '../contract/names.ts';
 import type { Settings } from '../contract/settings.ts';
-import type { IgnoredBecause } from '../health/alarm-trigger.ts';
-import { primaryDown, triggerOf } from '../health/alarm-trigger.ts';
+import type { IgnoreReason } from '../health/alarm-trigger.ts';
+import { evaluatePrimaryDown, parseAlarmTrigger } from '../health/alarm-trigger.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { automationInForce, describeSwitch } from '../state/automation-switch.ts';
+import { describeSwitch, getEffectiveAutomation } from '../state/automation-switch.ts';
 import { executionName } from '../state/claim.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
-import { datastoreOf } from '../state/observation.ts';
-import { canonical } from '../state/published-parameter.ts';
+import { getDatastore } from '../state/observation.ts';
+import { canonicalJson } from '../state/published-parameter.ts';
 
-type Used = Pick<Ports, 'clock' | 'meter' | 'executions' | 'log' | 'monitoring' | 'parameters'>;
-type Answer = { readonly started: string } | { readonly ignored: IgnoredBecause };
+type HandlerPorts = Pick<Ports, 'clock' | 'meter' | 'executions' | 'log' | 'monitoring' | 'parameters'>;
+type AlarmResult = { readonly started: string } | { readonly ignored: IgnoreReason };
 
 /**
  * The action of the `primary-down` composite alarm. Starts the workflow if the alarm belongs to this deployment and its
@@ -29,19 +29,19 @@ type Answer = { readonly started: string } | { readonly ignored: IgnoredBecause 
  * every minute regardless.
  */
 export const receiveAlarm =
-  (ports: Used, { config, region }: Settings) =>
-  async (event: unknown): Promise<Answer> => {
-    const trigger = triggerOf(event, { config, region });
+  (ports: HandlerPorts, { config, region }: Settings) =>
+  async (event: unknown): Promise<AlarmResult> => {
+    const trigger = parseAlarmTrigger(event, { config, region });
     if ('ignored' in trigger)
       return ignore(ports, { because: trigger.ignored, detail: trigger.detail, datastore: 'none' });
 
     const { datastore, since } = trigger;
-    const { policy } = datastoreOf(config, datastore);
+    const { policy } = getDatastore(config, datastore);
     const [read, published] = await Promise.all([
       ports.parameters.readSwitch(region, datastore),
       readPublishedIn(ports, { region, name: datastore }),
     ]);
-    const inForce = automationInForce(policy.automation, { read, now: ports.clock.now() });
+    const inForce = getEffectiveAutomation(policy.automation, { read, now: ports.clock.now() });
     // If the automation switch is unreadable, the run starts anyway, because an alarm fires only once and the run
     // re-reads the switch before it acts.
     if (inForce.automation === 'off')
@@ -60,20 +60,20 @@ export const receiveAlarm =
     const alarms = await ports.monitoring.readAlarms(region, children);
     if (alarms.outcome !== 'answered')
       throw new Error(`the alarms for ${datastore} cannot be read back: ${alarms.detail}`);
-    const { holds, detail } = primaryDown(datastore, alarms.value, ports.clock.now().getTime());
+    const { holds, detail } = evaluatePrimaryDown(datastore, alarms.value, ports.clock.now().getTime());
     if (!holds) return ignore(ports, { because: 'NotConfirmed', detail, datastore });
 
     const name = executionName(datastore, since);
     const reason = `${names.primaryDownAlarm(datastore)} since ${since.toISOString()}`;
-    await ports.executions.start(name, canonical({ datastore, reason, requestedBy: 'alarm' }));
+    await ports.executions.start(name, canonicalJson({ datastore, reason, requestedBy: 'alarm' }));
     return { started: name };
   };
 
 /** Logs and counts every ignored alarm, which would otherwise look like a healthy system. */
 const ignore = (
-  { meter, log }: Used,
-  { because, detail, datastore }: { because: IgnoredBecause; detail: string; datastore: string },
-): Answer => {
+  { meter, log }: HandlerPorts,
+  { because, detail, datastore }: { because: IgnoreReason; detail: string; datastore: string },
+): AlarmResult => {
   log.warn('alarm ignored', { because, detail, datastore });
   const dimensions = { [metrics.dimension]: datastore, Reason: because };
   meter.count(metrics.alarmIgnored, dimensions);

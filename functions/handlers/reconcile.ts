@@ -1,4 +1,4 @@
-import { besideEvidence } from '../advice/beside-evidence.ts';
+import { getExtraObservations } from '../advice/extra-observations.ts';
 import { clusterSettings } from '../aws/cluster-settings.ts';
 import { executions } from '../aws/executions.ts';
 import { flags } from '../aws/flags.ts';
@@ -7,35 +7,35 @@ import { journal } from '../aws/journal.ts';
 import { monitoring } from '../aws/monitoring.ts';
 import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
-import { keepingSecrets } from '../aws/secrets.ts';
+import { cachingSecrets } from '../aws/secrets.ts';
 import { subscribers } from '../aws/subscribers.ts';
 import { topology } from '../aws/topology.ts';
-import { type About, ReconcileRequest } from '../contract/between-regions.ts';
+import { ReconcileRequest, type RegionInfo } from '../contract/between-regions.ts';
 import type { Incident } from '../contract/journal.ts';
 import { primaryLogLine } from '../contract/names.ts';
 import type { PagingTest } from '../contract/paging-test.ts';
 import type { Settings } from '../contract/settings.ts';
-import { assessObservation } from '../health/assessed.ts';
+import { assessObservation } from '../health/assess-observation.ts';
 import { observeDatastore } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
 import { sendTestPage } from '../paging/io/test-page.ts';
-import { reconcileFailsPage } from '../paging/pages/unavailable.ts';
+import { reconcileFailingPage } from '../paging/pages/unavailable.ts';
 import { primaryRow } from '../paging/primary-row.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { aboutThisRegion } from '../reconcile/about.ts';
 import { observe } from '../reconcile/io/observe.ts';
-import { logUnsent } from '../reconcile/io/page-outage.ts';
+import { logPageFailure } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
-import { notePass } from '../reconcile/io/watch-passes.ts';
-import { failedAgain } from '../reconcile/memory.ts';
+import { recordReconcilePass } from '../reconcile/io/watch-passes.ts';
+import { addFailedPass } from '../reconcile/memory.ts';
 import { pagesAfterMs, preferredRegionPagesMs } from '../reconcile/outage-ongoing.ts';
-import type { Failing, Pass, ReconcilePorts } from '../reconcile/pass.ts';
+import type { FailureStreak, Pass, ReconcilePorts } from '../reconcile/pass.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
 import { forEvery } from '../state/io/for-every.ts';
-import { datastoresIn } from '../state/observation.ts';
+import { listDatastoresInRegion } from '../state/observation.ts';
 
 /**
  * Runs every minute, when a run has died, and when another Region nudges it. It always observes the same sources, and
@@ -45,11 +45,11 @@ import { datastoresIn } from '../state/observation.ts';
  * One datastore's failure never blocks the others. If any datastore failed, the invocation fails at the end.
  */
 export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
-  const failures = new Map<string, Failing>();
+  const failures = new Map<string, FailureStreak>();
   const runPass = async (pass: Pass): Promise<string> => {
     const { name } = pass;
     const failing = failures.get(name);
-    const noted = notePass(ports, name);
+    const passRecorded = recordReconcilePass(ports, name);
     let wasServed = false;
     try {
       const observed = await observe(ports, { ...pass, failing });
@@ -63,21 +63,21 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
       return result;
     } catch (error) {
       const now = ports.clock.now().getTime();
-      const again = failedAgain(failing, { error: error instanceof Error ? error : new Error(String(error)), now });
-      failures.set(name, again);
+      const streak = addFailedPass(failing, { error: error instanceof Error ? error : new Error(String(error)), now });
+      failures.set(name, streak);
       // A pass that saw that clients can write has nothing to page, so it does not need a second observation.
       if (!wasServed)
-        await pageOwnFailure(ports, pass, again).then((paged) => failures.set(name, paged), logUnsent(ports));
+        await pageOwnFailure(ports, pass, streak).then((paged) => failures.set(name, paged), logPageFailure(ports));
       throw error;
     } finally {
-      await noted;
+      await passRecorded;
     }
   };
 
   return async (
     { about, by, follow: follows, datastore: only }: ReconcileRequest,
     { requestId }: Invocation,
-  ): Promise<Record<string, string> | About | PagingTest> => {
+  ): Promise<Record<string, string> | RegionInfo | PagingTest> => {
     if (about === 'paging') return sendTestPage(ports, { deployment: settings.config, region: settings.region, by });
     if (about) {
       const { journal } = ports;
@@ -92,8 +92,10 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
         now: ports.clock.now().getTime(),
       });
     }
-    const own = datastoresIn(settings.config, settings.region).filter(([name]) => only === undefined || name === only);
-    return forEvery(own, (name, datastore) => runPass({ settings, name, datastore, requestId, follows }));
+    const selected = listDatastoresInRegion(settings.config, settings.region).filter(
+      ([name]) => only === undefined || name === only,
+    );
+    return forEvery(selected, (name, datastore) => runPass({ settings, name, datastore, requestId, follows }));
   };
 };
 
@@ -101,7 +103,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
  * While every pass fails, this Region cannot promote or publish. Pages if there is also no evidence that clients can
  * write. Otherwise the `reconcile-failing` alarm is enough.
  */
-const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: Failing): Promise<Failing> => {
+const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: FailureStreak): Promise<FailureStreak> => {
   const { name, datastore, settings } = pass;
   const now = ports.clock.now().getTime();
   const isDue = failing.pagedAt === undefined || now - failing.pagedAt >= repeatMs;
@@ -116,9 +118,9 @@ const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: Failin
     return failing;
   const { since, reason, detail } = failing;
   const failure = { since: new Date(since).toISOString(), reason, detail };
-  const beside = besideEvidence(observation, { situation, evidence });
+  const beside = getExtraObservations(observation, { situation, evidence });
   await ports.pager.page(
-    reconcileFailsPage({ datastore: name, region, situation, evidence, beside, failure, settings: datastore }),
+    reconcileFailingPage({ datastore: name, region, situation, evidence, beside, failure, settings: datastore }),
   );
   return { ...failing, pagedAt: now };
 };
@@ -146,7 +148,7 @@ export const reconcileStep = step(
     pager,
     parameters,
     records,
-    secrets: keepingSecrets,
+    secrets: cachingSecrets,
     subscribers,
     topology,
   },

@@ -1,28 +1,28 @@
 import * as z from 'zod';
 import { journal } from '../aws/journal.ts';
-import type { ApprovedAction, Asked } from '../contract/approval.ts';
+import type { ApprovalTerms, ApprovedAction } from '../contract/approval.ts';
 import { ClaimLost, InvalidRequest } from '../contract/errors.ts';
 import { Redrive, RunState, withRedrive } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import {
+  buildApprovalRequest,
   needsSecondPerson,
-  promotionProposed,
-  requestOf,
-  separationProposed,
+  proposePromotion,
+  proposeSeparation,
   withLossMargin,
 } from '../decision/approval.ts';
-import { whoCanWrite } from '../health/availability.ts';
-import { signsOf } from '../health/signs.ts';
+import { evaluateAvailability } from '../health/availability.ts';
+import { signalsFromEvidence } from '../health/signals.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { deadlineOf } from '../paging/deadline.ts';
+import { getApprovalDeadline } from '../paging/deadline.ts';
 import { type PagingPorts, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { questionPage } from '../paging/pages/approval.ts';
+import { approvalRequestPage } from '../paging/pages/approval.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { datastoreOf } from '../state/observation.ts';
-import { principalOf } from '../state/principal.ts';
+import { getDatastore } from '../state/observation.ts';
+import { parsePrincipal } from '../state/principal.ts';
 
 /** The workflow's state, and the task token for the response. */
 export const RequestApprovalInput = z.preprocess(
@@ -45,54 +45,58 @@ export const requestApproval =
     redrive,
     token,
     action = 'promote',
-  }: z.infer<typeof RequestApprovalInput> & { action?: ApprovedAction }): Promise<{ askedPeople: true }> => {
+  }: z.infer<typeof RequestApprovalInput> & { action?: ApprovedAction }): Promise<{ requestedApproval: true }> => {
     const { clock, journal } = ports;
     const { run, assessment, check } = state;
     stopIfRedriven({ run, redrive });
     if (!assessment) throw new InvalidRequest('state.assessment: there is no assessment to approve');
     // The approver must be a different person, so nobody could approve without the name of the person who started the
     // run.
-    const starter = principalOf(run.requestedBy);
-    if (needsSecondPerson(run, action) && 'problem' in starter)
-      throw new InvalidRequest(`requestedBy: ${starter.problem}`);
+    const requester = parsePrincipal(run.requestedBy);
+    if (needsSecondPerson(run, action) && 'problem' in requester)
+      throw new InvalidRequest(`requestedBy: ${requester.problem}`);
 
-    const { policy, replicationGroups } = datastoreOf(config, run.datastore);
+    const { policy, replicationGroups } = getDatastore(config, run.datastore);
     const hasOtherStandby = Object.keys(replicationGroups).length > 2;
     const { evidence } = assessment;
     const asked = withLossMargin(proposedChange(action, state, assessment), policy);
-    const request = requestOf(asked, { owner: run.execution.id, now: clock.now(), seconds: run.waits.approval });
+    const request = buildApprovalRequest(asked, {
+      owner: run.execution.id,
+      now: clock.now(),
+      seconds: run.waits.approval,
+    });
     if (!(await journal.ask(run.datastore, request))) throw new ClaimLost(`another run took over ${run.datastore}`);
     await pageOnce(ports, {
       datastore: run.datastore,
       topic: 'question',
       skipsDeduplication: true,
-      wakesAgain: true,
-      since: whoCanWrite(signsOf(evidence)).state === 'served' ? undefined : evidence.badSince,
+      opensNewIncident: true,
+      since: evaluateAvailability(signalsFromEvidence(evidence)).state === 'served' ? undefined : evidence.badSince,
       page: (outage, _, pause) =>
-        questionPage({
+        approvalRequestPage({
           run,
           assessment,
           request,
           region,
           token,
-          deadline: deadlineOf(request, pause, clock.now().getTime()),
+          deadline: getApprovalDeadline(request, pause, clock.now().getTime()),
           detail: check?.detail,
           hasOtherStandby,
           outage,
           approveInConsole: config.approveInConsole,
         }),
     });
-    return { askedPeople: true };
+    return { requestedApproval: true };
   };
 
 const proposedChange = (
   action: ApprovedAction,
   { run, check }: RunState,
   assessment: NonNullable<RunState['assessment']>,
-): Asked => {
-  if (action === 'promote') return promotionProposed(run.datastore, assessment);
+): ApprovalTerms => {
+  if (action === 'promote') return proposePromotion(run.datastore, assessment);
   if (!check) throw new InvalidRequest('state.check: there is no promotion that a separation could follow');
-  return separationProposed(run.datastore, { epoch: check.epoch, evidence: assessment.evidence });
+  return proposeSeparation(run.datastore, { epoch: check.epoch, evidence: assessment.evidence });
 };
 
 export const requestApprovalStep = step(RequestApprovalInput, { clock, journal, log, pager }, requestApproval);

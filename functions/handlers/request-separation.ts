@@ -17,7 +17,7 @@ import { RequestApprovalInput, requestApproval } from './request-approval.ts';
  */
 export const requestSeparation =
   (ports: PagingPorts, settings: Settings) =>
-  async ({ state, redrive, token }: z.infer<typeof RequestApprovalInput>): Promise<{ askedPeople: true }> => {
+  async ({ state, redrive, token }: z.infer<typeof RequestApprovalInput>): Promise<{ requestedApproval: true }> => {
     if (!state.check?.lastResort)
       throw new InvalidRequest('state.check: no promotion ended in a way that allows a separation');
     return requestApproval(ports, settings)({ state, redrive, action: 'separate', token });

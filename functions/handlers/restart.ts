@@ -3,25 +3,25 @@ import { ecs } from '../aws/ecs.ts';
 import { parameters } from '../aws/parameters.ts';
 import { restartJournal } from '../aws/restart-journal.ts';
 import { names } from '../contract/names.ts';
-import { servicesIn } from '../contract/protected-caches.ts';
-import { noteRequest, type RestartNote } from '../contract/restarts.ts';
+import { listServicesInRegion } from '../contract/protected-caches.ts';
+import { type RestartRecord, restartRecordRequest } from '../contract/restarts.ts';
 import { type Settings, variables } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
-import { cachesOf, noteFor } from '../restart/changes.ts';
-import { changingNote } from '../restart/io/note.ts';
+import { listServiceCaches, pruneRestartRecord } from '../restart/changes.ts';
 import { pageServices } from '../restart/io/page-services.ts';
-import type { Pass, RestartPorts } from '../restart/io/pass.ts';
+import type { RestartPass, RestartPorts } from '../restart/io/pass.ts';
+import { createRecordUpdater } from '../restart/io/record.ts';
 import { restartServices } from '../restart/io/restart-services.ts';
 import { watchServices } from '../restart/io/watch-services.ts';
 
 const Input = z.object({
   /** Set in a Parameter Store event. The event is only a hint, so the parameter is re-read. */
   detail: z.object({ name: z.string() }).optional(),
-  about: z.literal(noteRequest.about).optional(),
+  about: z.literal(restartRecordRequest.about).optional(),
 });
 
 /**
@@ -32,22 +32,22 @@ const Input = z.object({
  */
 export const restart =
   (ports: RestartPorts, { config, region: here, installation }: Settings) =>
-  async ({ detail, about }: z.infer<typeof Input>): Promise<{ note?: RestartNote }> => {
-    const services = servicesIn(config, here);
+  async ({ detail, about }: z.infer<typeof Input>): Promise<{ note?: RestartRecord }> => {
+    const services = listServicesInRegion(config, here);
     const listing = { services, installation: required(installation, variables.installation) };
-    if (about) return { note: noteFor((await ports.restartJournal.read())?.note, listing) };
+    if (about) return { note: pruneRestartRecord((await ports.restartJournal.read())?.note, listing) };
 
-    const pass: Pass = { config, here, services, changeNote: changingNote(ports, listing) };
-    const isMeant = (cache: string): boolean =>
+    const pass: RestartPass = { config, here, services, updateRecord: createRecordUpdater(ports, listing) };
+    const isAffected = (cache: string): boolean =>
       !detail || detail.name.startsWith(names.parametersOf(cache).slice(0, -1));
-    const caches = cachesOf(services).filter(isMeant);
+    const caches = listServiceCaches(services).filter(isAffected);
     if (caches.length === 0) return {};
 
     const { gathering, failures } = await restartServices(ports, pass, caches);
     if (gathering.services.length > 0) {
       // A timer may fire a millisecond early.
       await ports.clock.sleep(Math.max(0, gathering.until - ports.clock.now().getTime()) + 10);
-      await restartServices(ports, pass, cachesOf(gathering.services));
+      await restartServices(ports, pass, listServiceCaches(gathering.services));
     }
     if (!detail) await pageServices(ports, pass, await watchServices(ports, pass));
     // The `services-unwatched` alarm fires if this persists.

@@ -5,27 +5,27 @@ import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { separation } from '../aws/separation.ts';
 import { topology } from '../aws/topology.ts';
-import { groupIdIn } from '../contract/config-regions.ts';
+import { getReplicationGroupId } from '../contract/config-regions.ts';
 import { ClaimLost, PlanChanged, SwitchedOff } from '../contract/errors.ts';
 import type { Separation } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
-import { coveredBy, parseApproval, separationProposed } from '../decision/approval.ts';
+import { parseApproval, proposeSeparation, validateApproval } from '../decision/approval.ts';
 import { nowIfFresh } from '../decision/recheck.ts';
-import { separationDoubt } from '../failover/separation.ts';
-import { assessWithDns } from '../health/assessed.ts';
+import { findSeparationBlocker } from '../failover/separation.ts';
+import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeDatastore } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { wasWithoutEffect } from '../shared/errors.ts';
-import { describeSwitch, inForceOf, mayAct } from '../state/automation-switch.ts';
+import { callHadNoEffect } from '../shared/errors.ts';
+import { describeSwitch, mayAct, observedAutomation } from '../state/automation-switch.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { heldIntent } from '../state/io/preconditions.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { requireOwnIntent } from '../state/io/preconditions.ts';
+import { getDatastore } from '../state/observation.ts';
 
-type Used = EvidencePorts & Pick<Ports, 'separation'>;
+type HandlerPorts = EvidencePorts & Pick<Ports, 'separation'>;
 
 /**
  * Task state `SeparateRegion`: the last resort, which requires both the policy's permission and an approval. It
@@ -36,12 +36,12 @@ type Used = EvidencePorts & Pick<Ports, 'separation'>;
  * resent, even by a second invocation for the same execution. `CheckPromotion` reads the result.
  */
 export const separateRegion =
-  (ports: Used, settings: Settings) =>
+  (ports: HandlerPorts, settings: Settings) =>
   async ({ state, redrive }: StepInput): Promise<Separation> => {
     stopIfRedriven({ run: state.run, redrive });
     const { run } = state;
     const { region } = settings;
-    const datastore = datastoreOf(settings.config, run.datastore);
+    const datastore = getDatastore(settings.config, run.datastore);
     const before = state.assessment?.evidence;
     const approval = parseApproval(state.separationApproval);
     // The outage was confirmed before the promotion and does not need to be confirmed again, but any sign that it has
@@ -54,36 +54,38 @@ export const separateRegion =
       witnessRegion: settings.config.witness,
       purpose: 'publication',
     });
-    const intent = heldIntent(observation.incident, run);
+    const intent = requireOwnIntent(observation.incident, run);
     if (intent.separateCalledAt)
       return { epoch: intent.epoch, calledAt: intent.separateCalledAt, approvedBy: approval.approvedBy };
 
     if (run.trigger === 'automatic' && !mayAct(observation.automation))
-      throw new SwitchedOff(`the automation switch for ${run.datastore} is ${describeSwitch(inForceOf(observation))}`);
+      throw new SwitchedOff(
+        `the automation switch for ${run.datastore} is ${describeSwitch(observedAutomation(observation))}`,
+      );
     const evidence = assessWithDns(observation, { ...run, badSince: before?.badSince });
-    const doubt = separationDoubt(observation, evidence, { intent, failure: state.check?.failure });
-    if (doubt !== undefined) throw new PlanChanged(`approved, but ${doubt}`);
-    const doing = separationProposed(run.datastore, { epoch: intent.epoch, evidence });
+    const blocker = findSeparationBlocker(observation, evidence, { intent, failure: state.check?.failure });
+    if (blocker !== undefined) throw new PlanChanged(`approved, but ${blocker}`);
+    const proposed = proposeSeparation(run.datastore, { epoch: intent.epoch, evidence });
     const now = nowIfFresh(evidence, ports.clock.now());
-    const request = coveredBy(approval, { run, request: observation.incident.approval, doing, now });
+    const request = validateApproval(approval, { run, request: observation.incident.approval, doing: proposed, now });
 
     const calledAt = now.toISOString();
     if (!(await ports.journal.setYielding(run.datastore, run.execution.id, false)))
       throw new ClaimLost(`another run took over ${run.datastore}`);
-    if (!(await ports.journal.noteSeparation(run.datastore, intent.epoch, { calledAt, approval: request })))
+    if (!(await ports.journal.recordSeparation(run.datastore, intent.epoch, { calledAt, approval: request })))
       throw new ClaimLost(`the separation of ${region} can be requested only by the run that holds the lock`);
     try {
       // Recording the call may have taken so long that the evidence is too old.
       nowIfFresh(evidence, ports.clock.now());
       await ports.separation.separate({
         globalReplicationGroupId: datastore.globalReplicationGroupId,
-        replicationGroupId: groupIdIn(datastore, region),
+        replicationGroupId: getReplicationGroupId(datastore, region),
       });
     } catch (error) {
       const separateRefusedAt = ports.clock.now().toISOString();
       // If this write also fails, the call's error is the more useful one.
-      if (wasWithoutEffect(error))
-        await ports.journal.noteProgress(run.datastore, intent.epoch, { separateRefusedAt }).catch(() => undefined);
+      if (callHadNoEffect(error))
+        await ports.journal.recordProgress(run.datastore, intent.epoch, { separateRefusedAt }).catch(() => undefined);
       throw error;
     }
     return { epoch: intent.epoch, calledAt, approvedBy: approval.approvedBy };

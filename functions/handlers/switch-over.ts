@@ -12,8 +12,8 @@ import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { decide } from '../decision/decide.ts';
 import { planChanged } from '../decision/recheck.ts';
-import { promoteOnce, promotionOf } from '../failover/io/promote.ts';
-import { assessWithDns } from '../health/assessed.ts';
+import { promoteOnce, toPromotionOutput } from '../failover/io/promote.ts';
+import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
@@ -21,9 +21,9 @@ import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { stopIfRedriven } from '../state/claim.ts';
 import { ownerStateOrUnknown } from '../state/io/claim-owner.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getDatastore } from '../state/observation.ts';
 import { raiseFence } from '../switchover/io/fence.ts';
-import { behindFence } from '../switchover/io/hold-fence.ts';
+import { callBehindFence } from '../switchover/io/hold-fence.ts';
 
 /**
  * Task state `SwitchOver`: moves a healthy primary to this Region. It re-reads all evidence, pauses writes to the
@@ -37,11 +37,11 @@ export const switchOver =
   (ports: EvidencePorts & Pick<Ports, 'executions' | 'log'>, settings: Settings) =>
   async ({ state: { run, assessment }, redrive }: StepInput): Promise<Promotion> => {
     stopIfRedriven({ run, redrive });
-    const { policy } = datastoreOf(settings.config, run.datastore);
+    const { policy } = getDatastore(settings.config, run.datastore);
     const observation = await observeOutage(ports, settings, run);
-    const noted = observation.incident.intent;
+    const recorded = observation.incident.intent;
     const owner = run.execution.id;
-    if (noted?.owner === owner && !noted.refusedAt) return promotionOf(noted, observation.readAt);
+    if (recorded?.owner === owner && !recorded.refusedAt) return toPromotionOutput(recorded, observation.readAt);
 
     // The replication lag that the trial's marker showed. The fence's marker also has to arrive.
     const trial = { lag: assessment?.evidence.move?.lag };
@@ -63,12 +63,12 @@ export const switchOver =
       await stopIfStopped();
       return promoteOnce(ports, { kind: 'switchover', owner, observation, evidence, ...(raised && { fence: raised }) });
     };
-    if (run.fence === false) return { ...promotionOf(await call(), observation.readAt), lastCheck };
+    if (run.fence === false) return { ...toPromotionOutput(await call(), observation.readAt), lastCheck };
     await stopIfStopped();
     // After a throttled call, the previous attempt's marker may still be present, and proves nothing for this attempt.
     const raised = await raiseFence(ports, { observation, mark: `${owner}/${observation.readAt}` });
-    const { intent, fence } = await behindFence(ports, { subject: observation, raised, call: () => call(raised) });
-    return { ...promotionOf(intent, observation.readAt), fence, lastCheck };
+    const { intent, fence } = await callBehindFence(ports, { subject: observation, raised, call: () => call(raised) });
+    return { ...toPromotionOutput(intent, observation.readAt), fence, lastCheck };
   };
 
 export const switchOverStep = step(

@@ -1,9 +1,9 @@
 import { objects } from '../aws/objects.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { cacheOf } from '../backups/catalog.ts';
-import { inTime, isComplete } from '../backups/io/read-backups.ts';
-import { sourcesIn } from '../contract/backup-clusters.ts';
+import { getBackedUpCache } from '../backups/catalog.ts';
+import { checkBackupDeadline, hasManifest } from '../backups/io/read-backups.ts';
+import { listBackupSources } from '../contract/backup-clusters.ts';
 import { BackupInput, type Progress } from '../contract/backup-run.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -18,19 +18,22 @@ import { step } from '../middleware/step.ts';
 export const takeSnapshot =
   (ports: Pick<BackupPorts, 'clock' | 'objects' | 'snapshots'>, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<Progress> => {
-    const ids = sourcesIn(settings.config, cacheOf(settings.config, backup.cache), settings.region);
+    const ids = listBackupSources(settings.config, getBackedUpCache(settings.config, backup.cache), settings.region);
     // A payload can only choose one of the configured IDs.
     const id = ids.find((each) => each === backup.source?.replicationGroupId) ?? ids[0];
     if (!backup.source || id === undefined) throw new BackupFailed('clients do not use the cluster in this Region');
     const found = await ports.snapshots.read(backup.name);
-    if (!found && (await isComplete(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
+    if (!found && (await hasManifest(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
     // Runs would pile up if they waited indefinitely for a busy cluster.
     if (!found && backup.skipAt !== undefined && ports.clock.now().getTime() > Date.parse(backup.skipAt))
-      return inTime(ports.clock, backup, { isOver: false, isSkipped: true, detail: `${id} was busy` });
+      return checkBackupDeadline(ports.clock, backup, { isOver: false, isSkipped: true, detail: `${id} was busy` });
     if (!found) await ports.snapshots.take(backup.name, id, backup.fromPrimary ? 'primary' : 'replica');
     if (found?.status.endsWith('failed'))
       throw new BackupFailed(`ElastiCache could not create the snapshot ${backup.name}`);
-    return inTime(ports.clock, backup, { isOver: found?.status === 'available', detail: found?.status ?? 'begun' });
+    return checkBackupDeadline(ports.clock, backup, {
+      isOver: found?.status === 'available',
+      detail: found?.status ?? 'begun',
+    });
   };
 
 export const takeSnapshotStep = step(BackupInput, { clock, objects, snapshots }, takeSnapshot);

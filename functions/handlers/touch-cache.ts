@@ -1,15 +1,15 @@
-import { sparesOf } from '../contract/backup-clusters.ts';
-import { traitsOf } from '../contract/kinds.ts';
+import { listSpareClusters } from '../contract/backup-clusters.ts';
+import { getKindTraits } from '../contract/kinds.ts';
 import type { Settings } from '../contract/settings.ts';
-import { sparesRequest, type TouchAnswer, TouchRequest } from '../contract/touch.ts';
+import { sparesRequest, TouchRequest, type TouchResponse } from '../contract/touch.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
-import { inTime } from '../redis/connections.ts';
-import type { Surroundings } from '../redis/on-every-shard.ts';
+import { withPartTimeout } from '../redis/connections.ts';
+import type { ConnectionContext } from '../redis/on-every-shard.ts';
 import { cacheNetwork } from '../redis/real-network.ts';
 import { resolveName, touchLocal, touchRemote } from '../redis/touch-cache.ts';
-import { cacheFailureOf } from '../shared/redis-errors.ts';
+import { classifyCacheFailure } from '../shared/redis-errors.ts';
 
 /**
  * Reads from and writes to the caches from inside their network. Does not call any AWS API. All parts run concurrently,
@@ -17,14 +17,14 @@ import { cacheFailureOf } from '../shared/redis-errors.ts';
  * request fails.
  */
 export const touchCache =
-  (surroundings: Surroundings, { region, config }: Settings) =>
-  async (request: TouchRequest, { requestId }: Invocation): Promise<TouchAnswer> => {
+  (surroundings: ConnectionContext, { region, config }: Settings) =>
+  async (request: TouchRequest, { requestId }: Invocation): Promise<TouchResponse> => {
     const { local, remote, control, resolve } = request;
     const now = surroundings.clock.now;
     // This kind of cache has the heartbeat only for its backups. No caller, whatever its release, may mistake it for
     // data.
-    const { needsProof: omitsHeartbeat } = traitsOf({ ...config.backups?.[request.datastore] });
-    const [atHome, afar, controlled, names] = await Promise.all([
+    const { needsProof: omitsHeartbeat } = getKindTraits({ ...config.backups?.[request.datastore] });
+    const [localResult, remoteResult, controlResult, names] = await Promise.all([
       local &&
         touchLocal(surroundings, {
           target: local.target,
@@ -34,28 +34,28 @@ export const touchCache =
       control && reachControl(surroundings, control),
       resolve && Promise.all(resolve.map((name) => resolveName(surroundings, name))),
     ]);
-    const [, asked] =
+    const [, sparesCache] =
       Object.entries({ ...config.backups }).find(([name]) => sparesRequest(name).datastore === request.datastore) ?? [];
     return {
       seenAt: now().getTime(),
-      ...(atHome && { local: atHome }),
-      ...(afar && { remote: afar }),
-      ...(controlled && { control: controlled }),
+      ...(localResult && { local: localResult }),
+      ...(remoteResult && { remote: remoteResult }),
+      ...(controlResult && { control: controlResult }),
       ...(names && { names }),
       ...(resolve?.length === 0 && { datesMoves: true }),
-      ...(asked && { spares: [...sparesOf(asked)] }),
+      ...(sparesCache && { spares: [...listSpareClusters(sparesCache)] }),
     };
   };
 
 const reachControl = async (
-  surroundings: Surroundings,
+  surroundings: ConnectionContext,
   { host, port }: NonNullable<TouchRequest['control']>,
-): Promise<NonNullable<TouchAnswer['control']>> => {
+): Promise<NonNullable<TouchResponse['control']>> => {
   try {
-    await inTime(surroundings, surroundings.network.reach(host, port));
+    await withPartTimeout(surroundings, surroundings.network.reach(host, port));
     return { reach: 'alive' };
   } catch (error) {
-    return { reach: cacheFailureOf(error).reach };
+    return { reach: classifyCacheFailure(error).reach };
   }
 };
 

@@ -14,10 +14,10 @@ import { changeDnsRecord } from '../publication/io/dns-record.ts';
 import { raiseFlagInstead } from '../publication/io/flag.ts';
 import { buildOwnParameter } from '../publication/io/own-parameter.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { readHeldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { readOwnIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
+import { getDatastore } from '../state/observation.ts';
 
-type Used = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | 'records' | 'topology'>;
+type HandlerPorts = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | 'records' | 'topology'>;
 
 /**
  * Task state `UpdateDns`: points the DNS record to this Region and writes the epoch record in the same batch. Safe to
@@ -26,14 +26,14 @@ type Used = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | 'records'
  * immediately.
  */
 export const updateDns =
-  (ports: Used, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state: { run }, redrive }: StepInput): Promise<DnsUpdated> => {
     stopIfRedriven({ run, redrive });
-    const datastore = datastoreOf(config, run.datastore);
+    const datastore = getDatastore(config, run.datastore);
     if (datastore.dns === 'none') return { outcome: 'not-configured' };
     const mayChange = () => stopIfSwitchedOff(ports, { here, run, datastore });
     const [intent, memory] = await Promise.all([
-      readHeldIntent(ports, run),
+      readOwnIntent(ports, run),
       ports.journal.readReconcile(run.datastore),
       mayChange(),
     ]);

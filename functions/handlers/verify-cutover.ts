@@ -6,26 +6,26 @@ import type { Verification } from '../contract/execution.ts';
 import type { Fence } from '../contract/fence.ts';
 import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { lastCheckOf, type RunState, StepInput } from '../contract/run-state.ts';
+import { getLastPromotionCheck, type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import type { Announcement } from '../contract/touch.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { whyUnannounced } from '../publication/announcement.ts';
+import { findAnnouncementProblem } from '../publication/announcement.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { describeCaught, errorMessage } from '../shared/errors.ts';
-import { whyFailed } from '../shared/redis-errors.ts';
+import { describeCommandFailure } from '../shared/redis-errors.ts';
 import { stopIfRedriven } from '../state/claim.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
-import { datastoreOf, type Subject } from '../state/observation.ts';
-import { announcementIn } from '../state/own-region.ts';
+import { getAnnouncement } from '../state/local-region.ts';
+import { type DatastoreContext, getDatastore } from '../state/observation.ts';
 import { parsePublished, samePublished } from '../state/published-parameter.ts';
 import { asReported } from '../state/targets.ts';
 import { proveFence, renewFence } from '../switchover/io/fence.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'>;
+type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'>;
 
 /**
  * Task state `VerifyCutover`: reads the parameter back, and then writes and reads through the exact endpoint that it
@@ -36,21 +36,21 @@ type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'>;
  * heartbeat and a switchover's fence. Safe to retry.
  */
 export const verifyCutover =
-  (ports: Used, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state, redrive }: StepInput): Promise<Verification> => {
     const { run } = state;
     stopIfRedriven({ run, redrive });
-    const datastore = datastoreOf(config, run.datastore);
-    const check = lastCheckOf(state);
+    const datastore = getDatastore(config, run.datastore);
+    const check = getLastPromotionCheck(state);
     if (check?.isAhead && check.failure !== undefined) throw new AnotherRegionPromoted(check.detail);
-    const wanted = publishedByRun(state);
+    const expected = publishedByRun(state);
     const read = parsePublished(
       await ports.parameters.read(here, names.endpointParameter(run.datastore)),
       run.datastore,
     );
     if (read.outcome !== 'answered')
       throw new VerificationFailed(`the parameter could not be read back: ${read.detail}`);
-    if (!read.value || !samePublished(read.value, wanted))
+    if (!read.value || !samePublished(read.value, expected))
       throw new VerificationFailed('the parameter does not contain the published value');
 
     const subject = { here, name: run.datastore, datastore };
@@ -59,8 +59,8 @@ export const verifyCutover =
     const fence = await endFence(ports, subject, { state, parameter: read.value });
     // A few seconds have passed, and the fence may be broken because the new primary has since failed.
     if (fence?.broken !== undefined) await writeThrough(ports, subject, read.value);
-    const { differences, ...codes } = differencesOf(state);
-    const unannounced = announcement && whyUnannounced(announcement, wanted.epoch);
+    const { differences, ...codes } = listDifferences(state);
+    const unannounced = announcement && findAnnouncementProblem(announcement, expected.epoch);
     return {
       verifiedAt,
       differences: unannounced ? [...differences, `${unannounced}, so its clients have not moved`] : differences,
@@ -77,17 +77,17 @@ export const verifyCutover =
  * were lost before then, the reported loss would count from the previous primary's last heartbeat.
  */
 const writeThrough = async (
-  ports: Used,
-  { here, name, datastore }: Subject,
+  ports: HandlerPorts,
+  { here, name, datastore }: DatastoreContext,
   published: PublishedEndpoint,
 ): Promise<Announcement | undefined> => {
   // The parameter contains exactly what this run built from ElastiCache's response.
   const parameter = asReported(published);
-  const touched = await touchCaches(ports, { here, name, datastore, parameter, ownParameter: parameter, beat: true });
+  const touched = await touchCaches(ports, { here, name, datastore, parameter, localParameter: parameter, beat: true });
   const remote = valueIfAnswered(touched)?.remote;
-  const why = touched.outcome === 'answered' ? whyFailed(remote) : touched.detail;
+  const why = touched.outcome === 'answered' ? describeCommandFailure(remote) : touched.detail;
   if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${why}`);
-  return announcementIn(touched);
+  return getAnnouncement(touched);
 };
 
 /**
@@ -101,11 +101,11 @@ const demotedWithinMs = 15_000;
  * replica, because that shows whether any writes were lost. If it takes too long, its fence expires automatically.
  */
 const endFence = async (
-  ports: Used,
-  subject: Subject,
+  ports: HandlerPorts,
+  subject: DatastoreContext,
   { state, parameter }: { state: RunState; parameter: PublishedEndpoint },
 ): Promise<Fence | undefined> => {
-  const check = lastCheckOf(state);
+  const check = getLastPromotionCheck(state);
   if (!check?.fence) return undefined;
   const end = ports.clock.now().getTime() + demotedWithinMs;
   let fence = await renewFence(ports, subject, check.fence);
@@ -127,7 +127,7 @@ const publishedByRun = ({ publication }: RunState): PublishedEndpoint => {
   );
 };
 
-const differencesOf = ({ publication }: RunState): Pick<Verification, 'differences' | 'differenceCodes'> => {
+const listDifferences = ({ publication }: RunState): Pick<Verification, 'differences' | 'differenceCodes'> => {
   const dns = publication?.[1];
   if (!dns || !('failed' in dns)) return { differences: [] };
   const difference = `the DNS record was not changed: ${describeCaught(dns.failed)}`;

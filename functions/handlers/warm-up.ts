@@ -2,18 +2,18 @@ import * as z from 'zod';
 import { hooks } from '../aws/hooks.ts';
 import { topology } from '../aws/topology.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { cacheOf, clusterOfRun } from '../backups/catalog.ts';
-import { readMemberOf } from '../backups/io/publish.ts';
+import { getBackedUpCache, getRunClusterId } from '../backups/catalog.ts';
+import { readClusterOrThrow } from '../backups/io/publish.ts';
 import { WarmUpFailed } from '../contract/errors.ts';
 import { emptyDataFrom } from '../contract/lineage.ts';
-import { RestoreInput, type WarmedUp } from '../contract/restore.ts';
+import { RestoreInput, type WarmUpResult } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { hourMs, timeOf } from '../shared/time.ts';
+import { formatTime, hourMs } from '../shared/time.ts';
 
-const Answer = z.object({ done: z.boolean() });
+const WarmUpResponse = z.object({ done: z.boolean() });
 
 /**
  * The time limit for warming up. A cache that is not warm by then never will be, and its clients are waiting the whole
@@ -27,20 +27,20 @@ const maxWarmUpMs = 2 * hourMs;
  */
 export const warmUp =
   (ports: Pick<BackupPorts, 'clock' | 'hooks' | 'topology'>, { config, region: here }: Settings) =>
-  async ({ state: { restore, warm } }: RestoreInput): Promise<WarmedUp> => {
+  async ({ state: { restore, warm } }: RestoreInput): Promise<WarmUpResult> => {
     if (restore.test) throw new WarmUpFailed('a test does not invoke your warmUp function');
     const { cache: name, manifest, empty } = restore;
-    const cache = cacheOf(config, name);
+    const cache = getBackedUpCache(config, name);
     const hook = cache.restore[here]?.warmUp;
     const now = ports.clock.now();
     const since = warm?.since ?? now.toISOString();
     if (hook === undefined) return { isOver: true, since };
     if (now.getTime() - Date.parse(since) > maxWarmUpMs)
-      throw new WarmUpFailed(`${hook} started at ${timeOf(since)} and has not finished`);
+      throw new WarmUpFailed(`${hook} started at ${formatTime(since)} and has not finished`);
 
-    const id = clusterOfRun({ config, region: here }, restore);
-    const { primary, configuration, port } = await readMemberOf(ports, { region: here, id });
-    const answer = Answer.safeParse(
+    const id = getRunClusterId({ config, region: here }, restore);
+    const { primary, configuration, port } = await readClusterOrThrow(ports, { region: here, id });
+    const response = WarmUpResponse.safeParse(
       await ports.hooks.call(hook, {
         cache: name,
         endpoint: { host: configuration ?? primary, port, tls: cache.access.tls, cluster: configuration !== undefined },
@@ -51,9 +51,9 @@ export const warmUp =
         ...(empty && { empty, dataFrom: emptyDataFrom, keys: 0 }),
       }),
     );
-    if (!answer.success)
+    if (!response.success)
       throw new WarmUpFailed(`${hook} must return {"done": true}, or {"done": false} to be called again`);
-    return { isOver: answer.data.done, since };
+    return { isOver: response.data.done, since };
   };
 
 export const warmUpStep = step(RestoreInput, { clock, hooks, topology }, warmUp);

@@ -6,15 +6,15 @@ import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { restores } from '../aws/restores.ts';
-import { keepingSecrets } from '../aws/secrets.ts';
+import { cachingSecrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { WatchPorts } from '../backup-ports.ts';
-import { cachesIn } from '../backups/catalog.ts';
+import { listRegionCaches } from '../backups/catalog.ts';
 import type { Batch } from '../backups/grouping/batch.ts';
 import { pageBatch } from '../backups/io/page-batch.ts';
-import { askingOnce } from '../backups/io/runs.ts';
+import { memoiseRestoreLists } from '../backups/io/runs.ts';
 import { watchCache, watchCopy } from '../backups/io/watch.ts';
-import { subjectOf } from '../backups/subject.ts';
+import { getBackedUpEntry } from '../backups/subject.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
@@ -29,12 +29,12 @@ const Input = z.object({});
  * others. If any cache failed, the invocation fails after all have been checked.
  */
 export const watchCaches = (ports: WatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
-  const shared = { ...ports, restores: askingOnce(ports.restores) };
-  const caches = cachesIn(settings.config, settings.region);
+  const shared = { ...ports, restores: memoiseRestoreLists(ports.restores) };
+  const caches = listRegionCaches(settings.config, settings.region);
   const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
   const batch: Batch | undefined = isGrouped ? { outages: [], moves: [] } : undefined;
   return forEvery(caches, (name) => {
-    const subject = subjectOf(settings, name);
+    const subject = getBackedUpEntry(settings, name);
     return subject.kind === 'cache'
       ? watchCache(shared, { ...subject, config: settings.config, batch })
       : watchCopy(shared, subject);
@@ -54,7 +54,7 @@ export const watchCachesStep = step(
     parameters,
     records,
     restores,
-    secrets: keepingSecrets,
+    secrets: cachingSecrets,
     topology,
   },
   watchCaches,

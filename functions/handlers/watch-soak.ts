@@ -6,7 +6,7 @@ import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { GameDayInput, type Soak } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
-import { alarmAfterMove, movedOnTo } from '../game-day/soak.ts';
+import { alarmAfterMove, findLaterPrimary } from '../game-day/soak.ts';
 import { readClientAlarms } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -17,9 +17,12 @@ import { minuteMs } from '../shared/time.ts';
 import { checkPublished } from '../state/io/check-published.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { getDatastore } from '../state/observation.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'>;
+type HandlerPorts = Pick<
+  Ports,
+  'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'
+>;
 
 /** How long clients may need to connect to the new primary after its name resolves. */
 const reconnectMs = 30_000;
@@ -30,10 +33,10 @@ const reconnectMs = 30_000;
  * something else moves the primary. Changes only an expiring key. The workflow polls it.
  */
 export const watchSoak =
-  (ports: Used, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state: { day, soak } }: GameDayInput): Promise<Soak> => {
     const name = day.datastore;
-    const datastore = datastoreOf(config, name);
+    const datastore = getDatastore(config, name);
     const now = ports.clock.now().getTime();
     const minutes = day.soak ?? 0;
     const until = soak?.until ?? new Date(now + minutes * minuteMs).toISOString();
@@ -45,7 +48,7 @@ export const watchSoak =
     const raised = alarmAfterMove(await readClientAlarms(ports, datastore), { followedAt, now });
     const alarm = raised && `${raised} is in ALARM`;
     return {
-      isOver: alarm !== undefined || now >= Date.parse(until) || movedOnTo(day, published) !== undefined,
+      isOver: alarm !== undefined || now >= Date.parse(until) || findLaterPrimary(day, published) !== undefined,
       until,
       pause: Math.max(60, Math.ceil((minutes * 60) / 1000)),
       writes: (soak?.writes ?? 0) + 1,

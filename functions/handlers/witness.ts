@@ -1,6 +1,6 @@
-import { topologyAskedOnce } from '../aws/topology.ts';
+import { singleAttemptTopology } from '../aws/topology.ts';
 import type { Settings } from '../contract/settings.ts';
-import { type WitnessAnswer, WitnessRequest } from '../contract/witness.ts';
+import { WitnessRequest, type WitnessResponse } from '../contract/witness.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -12,27 +12,27 @@ import type { CallResult, MemberView, Ports } from '../ports.ts';
  */
 export const witness =
   ({ topology, clock }: Pick<Ports, 'topology' | 'clock'>, { region: here }: Settings) =>
-  async ({ region, replicationGroupId }: WitnessRequest): Promise<WitnessAnswer> => {
-    const [there, self] = await Promise.all([
+  async ({ region, replicationGroupId }: WitnessRequest): Promise<WitnessResponse> => {
+    const [target, self] = await Promise.all([
       topology.readMember(region, replicationGroupId),
       // This replication group does not exist in this Region. The call only tests whether the API responds.
       topology.readMember(here, replicationGroupId),
     ]);
-    return { seenAt: clock.now().getTime(), region, ...opinion(there, { here, self }) };
+    return { seenAt: clock.now().getTime(), region, ...evaluateApi(target, { here, self }) };
   };
 
-const opinion = (
-  there: CallResult<MemberView>,
+const evaluateApi = (
+  target: CallResult<MemberView>,
   { here, self }: { here: string; self: CallResult<MemberView> },
-): Pick<WitnessAnswer, 'api' | 'status' | 'detail'> => {
-  if (there.outcome === 'answered')
-    return { api: 'alive', status: there.value.status, detail: `the cluster is ${there.value.status}` };
-  if (there.outcome === 'refused') return { api: 'alive', detail: `it responded with an error: ${there.detail}` };
-  if (there.outcome === 'unknown') return { api: 'unknown', detail: there.detail };
+): Pick<WitnessResponse, 'api' | 'status' | 'detail'> => {
+  if (target.outcome === 'answered')
+    return { api: 'alive', status: target.value.status, detail: `the cluster is ${target.value.status}` };
+  if (target.outcome === 'refused') return { api: 'alive', detail: `it responded with an error: ${target.detail}` };
+  if (target.outcome === 'unknown') return { api: 'unknown', detail: target.detail };
   if (self.outcome === 'answered' || self.outcome === 'refused')
-    return { api: 'dark', detail: `no response, although the same API in ${here} responds: ${there.detail}` };
+    return { api: 'dark', detail: `no response, although the same API in ${here} responds: ${target.detail}` };
   return { api: 'unknown', detail: `no response, and none from the same API in ${here} either: ${self.detail}` };
 };
 
-export const witnessStep = step(WitnessRequest, { topology: topologyAskedOnce, clock }, witness);
+export const witnessStep = step(WitnessRequest, { topology: singleAttemptTopology, clock }, witness);
 export const handler = deployed(witnessStep);

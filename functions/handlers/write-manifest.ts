@@ -4,15 +4,15 @@ import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts, SnapshotView } from '../backup-ports.ts';
-import { filesOf, manifestKey } from '../backups/catalog.ts';
-import { doubtingLeftClusters, type FoundBackup } from '../backups/choose-backup.ts';
-import { holderOf, readLosses } from '../backups/io/notes.ts';
+import { listBackupFiles, manifestKey } from '../backups/catalog.ts';
+import { type FoundBackup, markAbandonedClusterBackups } from '../backups/choose-backup.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
-import { type Subject, subjectOf } from '../backups/subject.ts';
-import { doubtIfLeft, judgeBackup } from '../backups/take/doubt.ts';
-import { asAccepted, manifestOf } from '../backups/take/manifest-of.ts';
-import { type Backup, BackupInput, type Written } from '../contract/backup-run.ts';
-import { namesIn } from '../contract/deployment.ts';
+import { readLosses, toClusterHolder } from '../backups/io/records.ts';
+import { type BackedUpEntry, getBackedUpEntry } from '../backups/subject.ts';
+import { asAccepted, buildManifest } from '../backups/take/build-manifest.ts';
+import { checkAbandonedSource, evaluateBackup } from '../backups/take/suspect-backup.ts';
+import { type Backup, BackupInput, type WrittenManifest } from '../contract/backup-run.ts';
+import { deploymentNames } from '../contract/deployment.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import type { Loss } from '../contract/lineage.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -22,7 +22,7 @@ import { freshLosses } from '../reconcile/emptied.ts';
 import { attempt, valueIfAnswered } from '../shared/call-result.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 
-type Used = Pick<BackupPorts, 'clusters' | 'journal' | 'objects' | 'parameters' | 'snapshots'>;
+type HandlerPorts = Pick<BackupPorts, 'clusters' | 'journal' | 'objects' | 'parameters' | 'snapshots'>;
 
 /**
  * Task state `WriteManifest`: writes the manifest, which completes the backup, and deletes the ElastiCache snapshot.
@@ -30,9 +30,9 @@ type Used = Pick<BackupPorts, 'clusters' | 'journal' | 'objects' | 'parameters' 
  * deleted first. A failure in between loses that backup, which is better than a manifest with a missing file.
  */
 export const writeManifest =
-  (ports: Used, settings: Settings) =>
-  async ({ state: { backup } }: BackupInput): Promise<Written> => {
-    const bucket = namesIn(settings.config).backupBucket(settings.region);
+  (ports: HandlerPorts, settings: Settings) =>
+  async ({ state: { backup } }: BackupInput): Promise<WrittenManifest> => {
+    const bucket = deploymentNames(settings.config).backupBucket(settings.region);
     const { name, cache, accept } = backup;
     // Read the snapshot before the manifests, because another run deletes it after writing the manifest.
     const snapshot = await ports.snapshots.read(name);
@@ -40,31 +40,31 @@ export const writeManifest =
     // An earlier attempt, or another run in the same minute, may already have written the manifest. Only `accept`
     // changes it then.
     const written = found.find((each) => each.name === name && each.bucket === bucket)?.manifest;
-    const { isQuiet, ...judged }: Written =
-      written ?? (await describe(ports, settings, { backup, bucket, snapshot, found }));
-    const manifest = accept ? asAccepted(judged) : judged;
+    const { isQuiet, ...evaluated }: WrittenManifest =
+      written ?? (await createManifest(ports, settings, { backup, bucket, snapshot, found }));
+    const manifest = accept ? asAccepted(evaluated) : evaluated;
     if (!written || accept) await ports.objects.write(bucket, manifestKey(name), JSON.stringify(manifest));
     await ports.snapshots.remove(name);
     return { ...manifest, ...(isQuiet && { isQuiet }) };
   };
 
-interface Exported {
+interface ManifestInput {
   readonly backup: Backup;
   readonly bucket: string;
   readonly snapshot: SnapshotView | undefined;
   readonly found: readonly FoundBackup[];
 }
 
-const describe = async (
-  ports: Used,
+const createManifest = async (
+  ports: HandlerPorts,
   { config, region }: Settings,
-  { backup, bucket, snapshot, found }: Exported,
-): Promise<Written> => {
+  { backup, bucket, snapshot, found }: ManifestInput,
+): Promise<WrittenManifest> => {
   const { name, cache, source, afterMove } = backup;
   if (!snapshot || !source) throw new BackupFailed(`the snapshot ${name} no longer exists`);
   // ElastiCache rejects the deletion during an export, even if its status does not show one. The workflow then retries.
   if (snapshot.hidesShards) await ports.snapshots.remove(name);
-  const subject = subjectOf({ config, region }, cache);
+  const subject = getBackedUpEntry({ config, region }, cache);
   // Only the files are required. A backup without the other details is better than no backup.
   const [listed, group, tags, losses, inUse] = await Promise.all([
     ports.objects.list(bucket, name),
@@ -73,17 +73,30 @@ const describe = async (
     attempt(() => readSeenLosses(ports, subject, source.replicationGroupId)).then(valueIfAnswered),
     readPublishedIn(ports, { region, name: cache }).then(valueIfAnswered),
   ]);
-  const files = filesOf(name, listed);
+  const files = listBackupFiles(name, listed);
   const exported = { region, source, snapshot, bucket, files, group, tags, earlier: found };
-  const { manifest, takenAt } = manifestOf(backup, exported);
-  const history = { cache: subject.cache, found: doubtingLeftClusters(found, inUse), losses, takenAt, afterMove };
-  const left = doubtIfLeft({ region, id: source.replicationGroupId }, { cache: subject.cache, inUse, takenAt });
-  return { ...manifest, ...(left ?? judgeBackup(manifest, history)) };
+  const { manifest, takenAt } = buildManifest(backup, exported);
+  const history = {
+    cache: subject.cache,
+    found: markAbandonedClusterBackups(found, inUse),
+    losses,
+    takenAt,
+    afterMove,
+  };
+  const left = checkAbandonedSource(
+    { region, id: source.replicationGroupId },
+    { cache: subject.cache, inUse, takenAt },
+  );
+  return { ...manifest, ...(left ?? evaluateBackup(manifest, history)) };
 };
 
 /** A quick backup of a datastore may finish before the preceding key loss has been paged. */
-const readSeenLosses = async ({ journal }: Used, subject: Subject, id: string): Promise<readonly Loss[]> => [
-  ...(await readLosses(journal, holderOf(subject, id))),
+const readSeenLosses = async (
+  { journal }: HandlerPorts,
+  subject: BackedUpEntry,
+  id: string,
+): Promise<readonly Loss[]> => [
+  ...(await readLosses(journal, toClusterHolder(subject, id))),
   ...(subject.kind === 'copy' ? freshLosses(await journal.readProbe(subject.datastore)) : []),
 ];
 

@@ -3,7 +3,7 @@ import type { Config } from '../contract/config.ts';
 import { names } from '../contract/names.ts';
 import { freshPoint } from '../decision/client-alarms.ts';
 import type { AlarmView } from '../ports.ts';
-import { datastoresIn } from '../state/observation.ts';
+import { listDatastoresInRegion } from '../state/observation.ts';
 
 const state = z.object({ value: z.string(), timestamp: z.string() });
 
@@ -22,7 +22,7 @@ const AlarmEvent = z.object({
 });
 
 /** The reason why an alarm was ignored. It is a dimension of the `AlarmIgnored` metric. */
-export type IgnoredBecause =
+export type IgnoreReason =
   | 'Unparsable'
   | 'OtherAccount'
   | 'OtherRegion'
@@ -34,35 +34,37 @@ export type IgnoredBecause =
 /** The result of validating an alarm event, before the alarm's state and data are read back from CloudWatch. */
 type Trigger =
   | { readonly datastore: string; readonly since: Date }
-  | { readonly ignored: IgnoredBecause; readonly detail: string };
+  | { readonly ignored: IgnoreReason; readonly detail: string };
 
-const ignored = (because: IgnoredBecause, detail: string): Trigger => ({ ignored: because, detail });
+const ignored = (reason: IgnoreReason, detail: string): Trigger => ({ ignored: reason, detail });
 
 /**
  * The format of CloudWatch's timestamps. The year must have four digits, because the timestamp becomes part of an
  * execution name. https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
  */
-const instant = /^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:?\d\d)$/;
+const timestampPattern = /^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:?\d\d)$/;
 
 /**
  * Finds the datastore that an alarm event belongs to. Only our own "primary down" alarms in this account and Region
  * count. Names from the event are only compared with configured names, and are never used to build a name.
  */
-export const triggerOf = (event: unknown, { config, region }: { config: Config; region: string }): Trigger => {
+export const parseAlarmTrigger = (event: unknown, { config, region }: { config: Config; region: string }): Trigger => {
   const parsed = AlarmEvent.safeParse(event);
   if (!parsed.success) return ignored('Unparsable', 'it is not a CloudWatch alarm event');
   const { accountId, alarmArn, alarmData } = parsed.data;
   if (accountId !== config.account) return ignored('OtherAccount', 'it comes from another account');
   if (parsed.data.region !== region) return ignored('OtherRegion', 'it comes from another Region');
 
-  const found = datastoresIn(config, region).find(([name]) => names.primaryDownAlarm(name) === alarmData.alarmName);
+  const found = listDatastoresInRegion(config, region).find(
+    ([name]) => names.primaryDownAlarm(name) === alarmData.alarmName,
+  );
   if (!found) return ignored('UnknownAlarm', 'no configured datastore has an alarm with that name');
   const [datastore] = found;
   const rest = /^arn:aws[\w-]*:(.*)/s.exec(alarmArn)?.[1];
   if (rest !== `cloudwatch:${region}:${config.account}:alarm:${names.primaryDownAlarm(datastore)}`)
     return ignored('UnknownAlarm', 'its ARN does not match our alarm');
   if (alarmData.state.value !== 'ALARM') return ignored('NotInAlarm', 'its state is not ALARM');
-  const since = new Date(instant.test(alarmData.state.timestamp) ? alarmData.state.timestamp : Number.NaN);
+  const since = new Date(timestampPattern.test(alarmData.state.timestamp) ? alarmData.state.timestamp : Number.NaN);
   return Number.isNaN(since.getTime()) ? ignored('Unparsable', 'its timestamp is invalid') : { datastore, since };
 };
 
@@ -75,18 +77,18 @@ type Predicate = { readonly holds: boolean; readonly detail: string };
  * Evaluates `ALARM(data-arriving) AND NOT OK(primary-reachable)` from the child alarms' states and latest data. A state
  * alone is not proof, because it can be forced.
  */
-export const primaryDown = (datastore: string, alarms: readonly AlarmView[], now: number): Predicate => {
+export const evaluatePrimaryDown = (datastore: string, alarms: readonly AlarmView[], now: number): Predicate => {
   const find = (name: string) => alarms.find((alarm) => alarm.name === name);
   const data = find(names.dataArrivingAlarm(datastore));
   const reach = find(names.primaryReachableAlarm(datastore));
-  const no = (detail: string): Predicate => ({ holds: false, detail });
+  const notMet = (detail: string): Predicate => ({ holds: false, detail });
 
-  if (data?.state !== 'ALARM') return no(`${names.dataArrivingAlarm(datastore)} is ${data?.state ?? 'missing'}`);
+  if (data?.state !== 'ALARM') return notMet(`${names.dataArrivingAlarm(datastore)} is ${data?.state ?? 'missing'}`);
   const arriving = freshPoint(data, now)?.value;
-  if (arriving === undefined) return no('no recent datapoint shows whether data is arriving');
-  if (arriving !== 0) return no('the latest datapoint shows that data is arriving');
-  if (!reach) return no(`${names.primaryReachableAlarm(datastore)} is missing`);
-  if (reach.state === 'OK') return no(`${names.primaryReachableAlarm(datastore)} is OK`);
-  if (freshPoint(reach, now)?.value === 1) return no('the latest datapoint shows that the primary is reachable');
+  if (arriving === undefined) return notMet('no recent datapoint shows whether data is arriving');
+  if (arriving !== 0) return notMet('the latest datapoint shows that data is arriving');
+  if (!reach) return notMet(`${names.primaryReachableAlarm(datastore)} is missing`);
+  if (reach.state === 'OK') return notMet(`${names.primaryReachableAlarm(datastore)} is OK`);
+  if (freshPoint(reach, now)?.value === 1) return notMet('the latest datapoint shows that the primary is reachable');
   return { holds: true, detail: 'no data is arriving, and the primary is not known to be reachable' };
 };

@@ -10,11 +10,11 @@ export type { Availability };
  * The signals that an observer in Region `here` has about the cluster that clients are pointed to. Any signal may be
  * missing.
  */
-export interface Signs {
+export interface AvailabilitySignals {
   readonly here: Region;
   /** The cluster's Region, or a phrase that stands in for it. */
   readonly primary: string;
-  readonly write?: Write | undefined;
+  readonly write?: TestWriteSignal | undefined;
   /** Whether the cluster's writes are being replicated to `here`. */
   readonly data?: { readonly verdict: 'arriving' | 'stopped' | 'unknown'; readonly detail: string } | undefined;
   /**
@@ -51,7 +51,7 @@ export interface Signs {
  * - `cutOff`: it did not reach a cluster, over a network path that is known to work.
  * - `inconclusive`: it failed, but the fault may be ours. This is reported to operators, and no conclusion is drawn.
  */
-export interface Write {
+export interface TestWriteSignal {
   readonly outcome: 'passed' | 'passedThere' | 'refused' | 'cutOff' | 'inconclusive';
   readonly detail: string;
   readonly refusal?: string | undefined;
@@ -65,12 +65,13 @@ export interface Write {
  * contradictions are a rejected write with arriving data, an alarm in ALARM with a delegated write, an OK alarm with an
  * unreachable API, and a successor with a local write.
  */
-export const whoCanWrite = (signs: Signs): Availability => {
-  const found = byWrite(signs) ?? byData(signs) ?? { state: 'unknown', detail: whatWasSeen(signs) };
-  const { here, primary, successor, misled = [], isHighestMisleading, dns, isDnsUnknown, elsewhere } = signs;
+export const evaluateAvailability = (signals: AvailabilitySignals): Availability => {
+  const found = evaluateByWrite(signals) ??
+    evaluateByData(signals) ?? { state: 'unknown', detail: describeSignals(signals) };
+  const { here, primary, successor, misled = [], isHighestMisleading, dns, isDnsUnknown, elsewhere } = signals;
   if (found.state === 'served' && successor && primary === here) {
-    const fate = successor.hearsay ? 'may be lost' : 'will be lost';
-    return { state: 'unknown', detail: `${describeSuccessor(successor)}, so their writes to ${here} ${fate}` };
+    const consequence = successor.hearsay ? 'may be lost' : 'will be lost';
+    return { state: 'unknown', detail: `${describeSuccessor(successor)}, so their writes to ${here} ${consequence}` };
   }
   if (found.state === 'unserved' && elsewhere !== undefined)
     return { state: 'unknown', detail: `${found.detail}, but ${elsewhere}` };
@@ -85,57 +86,58 @@ export const whoCanWrite = (signs: Signs): Availability => {
     : found;
 };
 
-const byWrite = (signs: Signs): Availability | undefined => {
-  const { write } = signs;
-  if (write?.outcome === 'passed' || (write?.outcome === 'passedThere' && !areFailing(signs)))
-    return { state: 'served', detail: write.detail, writer: signs.primary };
+const evaluateByWrite = (signals: AvailabilitySignals): Availability | undefined => {
+  const { write } = signals;
+  if (write?.outcome === 'passed' || (write?.outcome === 'passedThere' && !areClientsFailing(signals)))
+    return { state: 'served', detail: write.detail, writer: signals.primary };
   if (write?.outcome !== 'refused') return undefined;
   const { detail, refusal } = write;
   return { state: 'unserved', detail, ...(refusal && { refusal }) };
 };
 
-const byData = (signs: Signs): Availability | undefined => {
-  const { here, primary, write, data, api, clients, unclear } = signs;
+const evaluateByData = (signals: AvailabilitySignals): Availability | undefined => {
+  const { here, primary, write, data, api, clients, unclear } = signals;
   if (unclear !== undefined) return { state: 'unknown', detail: unclear };
-  if (data?.verdict === 'arriving') return servedByData(signs);
+  if (data?.verdict === 'arriving') return availableByData(signals);
   if (write?.outcome === 'passedThere') return undefined;
   const isStopped = data?.verdict === 'stopped';
   const isCutOff = write?.outcome === 'cutOff';
-  const isDark = api === 'dark' || api === 'darkHere';
-  const cause = isCutOff || isDark ? `${here} cannot reach ${primary}` : alarmed;
-  const gone = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
+  const isApiUnreachable = api === 'dark' || api === 'darkHere';
+  const cause = isCutOff || isApiUnreachable ? `${here} cannot reach ${primary}` : clientAlarmFiring;
+  const unavailable = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
   // From this Region, a network partition looks the same as a failed primary. Only an outside observer can tell them
   // apart.
-  if (isStopped && (clients === 'failing' || (api === 'dark' && (isCutOff || clients !== 'fine')))) return gone;
-  return (isCutOff && (isStopped || isDark)) || (isStopped && clients === 'failingHere')
-    ? { ...gone, where: here }
+  if (isStopped && (clients === 'failing' || (api === 'dark' && (isCutOff || clients !== 'fine')))) return unavailable;
+  return (isCutOff && (isStopped || isApiUnreachable)) || (isStopped && clients === 'failingHere')
+    ? { ...unavailable, where: here }
     : undefined;
 };
 
-const alarmed = 'a client alarm is in ALARM';
+const clientAlarmFiring = 'a client alarm is in ALARM';
 
-const areFailing = ({ clients }: Signs): boolean => clients === 'failing' || clients === 'failingHere';
+const areClientsFailing = ({ clients }: AvailabilitySignals): boolean =>
+  clients === 'failing' || clients === 'failingHere';
 
 /** Data counts as arriving for two `Probe` intervals, so the primary may have failed within that time. */
-const servedByData = (signs: Signs): Availability => ({
+const availableByData = (signals: AvailabilitySignals): Availability => ({
   state: 'served',
-  detail: `data arrived from ${signs.primary}, but ${doubtAbout(signs)}`,
+  detail: `data arrived from ${signals.primary}, but ${describeUncertainty(signals)}`,
   isDoubtful: true,
 });
 
-const doubtAbout = (signs: Signs): string => {
-  const { write, api = 'answers' } = signs;
+const describeUncertainty = (signals: AvailabilitySignals): string => {
+  const { write, api = 'answers' } = signals;
   if (write?.outcome === 'cutOff') return 'a test write to it is now failing';
   if (api !== 'answers') return 'its ElastiCache API cannot currently be read';
-  if (areFailing(signs)) return alarmed;
+  if (areClientsFailing(signals)) return clientAlarmFiring;
   return write?.detail ?? 'no current test write confirms this';
 };
 
-const whatWasSeen = (signs: Signs): string => {
-  const { here, primary, write, data, api } = signs;
-  if (write?.outcome === 'passedThere') return `${write.detail}, but ${alarmed}`;
-  const isDark = api === 'dark' || api === 'darkHere';
-  const first = write?.detail ?? (isDark ? `${here} cannot reach ${primary}` : undefined);
+const describeSignals = (signals: AvailabilitySignals): string => {
+  const { here, primary, write, data, api } = signals;
+  if (write?.outcome === 'passedThere') return `${write.detail}, but ${clientAlarmFiring}`;
+  const isApiUnreachable = api === 'dark' || api === 'darkHere';
+  const first = write?.detail ?? (isApiUnreachable ? `${here} cannot reach ${primary}` : undefined);
   if (first === undefined) return data?.detail ?? `nothing is known about ${primary}`;
   return data ? `${first}, and ${data.detail}` : first;
 };

@@ -1,10 +1,10 @@
-import type { Outage, ProbeMemory, Standing } from '../contract/journal.ts';
-import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
+import type { ActiveAlert, Outage, ProbeMemory } from '../contract/journal.ts';
+import type { ShardReading, TouchResponse } from '../contract/touch.ts';
 import { isLoading } from '../decision/heartbeat.ts';
 import type { CallResult } from '../ports.ts';
 import { pagedProblems } from '../problems/memory.ts';
 import type { ProblemName } from '../problems/problem.ts';
-import { whyFailed } from '../shared/redis-errors.ts';
+import { describeCommandFailure } from '../shared/redis-errors.ts';
 
 /**
  * Returns the reason why a `Probe` check was blind, or undefined if the check was complete. While this Region is
@@ -15,7 +15,10 @@ import { whyFailed } from '../shared/redis-errors.ts';
  * A cache that rejects all writes, is demoted before the API reports it, is loading a copy of the primary or is
  * unreachable is a finding instead. `Reconcile` pages both the finding and its resolution.
  */
-export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnswer>): string | undefined => {
+export const findBlindnessReason = (
+  role: ProbeMemory['role'],
+  touch: CallResult<TouchResponse>,
+): string | undefined => {
   if (role === 'unknown') return "this Region's role could not be read";
   if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
   const { local } = touch.value;
@@ -26,9 +29,10 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
     return `this Region's cache is not responding: ${local.detail ?? local.reach}`;
 
   for (const shard of local.shards) {
-    const flaw = role === 'PRIMARY' ? notTaken(shard) : notShown(shard);
-    const why = (shard.refusal ?? local.detail) ? whyFailed({ ...local, ...shard }) : 'no reason was given';
-    if (flaw) return `shard ${shard.shard} ${flaw}: ${why}`;
+    const problem = role === 'PRIMARY' ? checkHeartbeatAccepted(shard) : checkShardReadable(shard);
+    const why =
+      (shard.refusal ?? local.detail) ? describeCommandFailure({ ...local, ...shard }) : 'no reason was given';
+    if (problem) return `shard ${shard.shard} ${problem}: ${why}`;
   }
   return undefined;
 };
@@ -37,8 +41,10 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
  * Whether this Region has an open incident for the problem that is blinding its checks. Other incidents do not count:
  * operators may have acknowledged them long ago, and would never hear about the blind checks.
  */
-export const hasWokenForBlindness = (outage: Outage | undefined, standing: readonly Standing[] | undefined): boolean =>
-  isOpen(outage) || pagedProblems(standing).some(({ reason }) => blinding.includes(reason));
+export const hasIncidentForBlindness = (
+  outage: Outage | undefined,
+  activeAlerts: readonly ActiveAlert[] | undefined,
+): boolean => isOpen(outage) || pagedProblems(activeAlerts).some(({ reason }) => blindingProblems.includes(reason));
 
 /**
  * An outage inherits the incidents of an earlier outage whose end was never paged, so it only counts once it has been
@@ -53,7 +59,7 @@ const isOpen = (outage: Outage | undefined): boolean =>
  * Each of these problems opens an incident, and reports that this Region's cache or role cannot be read or that a shard
  * is down.
  */
-const blinding: readonly string[] = [
+const blindingProblems: readonly string[] = [
   'NotAMember',
   'ShardNotReplicated',
   'StandbyDown',
@@ -63,10 +69,10 @@ const blinding: readonly string[] = [
 
 const isFinding = (refusal = ''): boolean => ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'READONLY'].includes(refusal);
 
-const notTaken = ({ beat, refusal }: ShardReading): string | undefined =>
+const checkHeartbeatAccepted = ({ beat, refusal }: ShardReading): string | undefined =>
   beat === true || isFinding(refusal) ? undefined : 'did not accept the heartbeat';
 
-const notShown = (shard: ShardReading): string | undefined => {
+const checkShardReadable = (shard: ShardReading): string | undefined => {
   const { heartbeat, offset, keys } = shard;
   if (isLoading(shard)) return undefined;
   if (heartbeat === undefined) return 'has no heartbeat';

@@ -20,7 +20,7 @@ const maxSilenceMs = 20_000;
 /**
  * The first invocation after a deployment or a Regional outage does not find any messages yet, which is not a fault.
  */
-const lastingSilenceMs = 5 * minuteMs;
+const persistentSilenceMs = 5 * minuteMs;
 
 /**
  * Lists the checks that the invocation for `scheduledAt` queues, which are those for the following minute. EventBridge
@@ -42,7 +42,7 @@ export const isOnTime = (dueAt: number, now: number): boolean => Math.abs(now - 
  * Whether this message or the next one has already been handled. SQS delivers at least once and in any order. A check
  * immediately after another would not see any data advance, and would count as bad.
  */
-export const isRepeated = (memory: ProbeMemory | undefined, timer: Timer): boolean => {
+export const isDuplicateCheck = (memory: ProbeMemory | undefined, timer: Timer): boolean => {
   if (timer.by !== 'queue' || memory?.queueDueAt === undefined) return false;
   const aheadMs = memory.queueDueAt - timer.dueAt;
   return aheadMs >= 0 && aheadMs <= maxLateMs;
@@ -65,7 +65,7 @@ export const rememberTimer = (
 };
 
 /** Returns the time since which `Probe` has been standing in for the queue, if that has persisted. */
-export const lastingFallbackSince = (memory: ProbeMemory | undefined): number | undefined =>
-  memory?.queueSilentSince !== undefined && memory.lookedAt - memory.queueSilentSince >= lastingSilenceMs
+export const persistentFallbackSince = (memory: ProbeMemory | undefined): number | undefined =>
+  memory?.queueSilentSince !== undefined && memory.lookedAt - memory.queueSilentSince >= persistentSilenceMs
     ? memory.queueSilentSince
     : undefined;

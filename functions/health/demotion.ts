@@ -1,10 +1,10 @@
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
-import { isWritable, memoryOf } from '../decision/heartbeat.ts';
+import { findShardMemory, isWritable } from '../decision/heartbeat.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { localShards } from '../state/local-region.ts';
 import type { Demotion, Observation } from '../state/observation.ts';
-import { localShards } from '../state/own-region.ts';
-import { memberIn } from '../state/roles.ts';
+import { findLocalMember } from '../state/roles.ts';
 import type { MemberView } from '../views.ts';
 
 /*
@@ -14,7 +14,7 @@ import type { MemberView } from '../views.ts';
  */
 
 /** Evaluates what a cluster's nodes report. A shard that is missing, paused or full proves nothing. */
-export const demotionOf = (shards: readonly ShardReading[], member: MemberView | undefined): Demotion => {
+export const evaluateDemotion = (shards: readonly ShardReading[], member: MemberView | undefined): Demotion => {
   const writable = shards.flatMap(({ shard, wrote }) => (wrote ? shard : []));
   const replicas = shards.filter(({ role, refusal }) => role === 'slave' || refusal === 'READONLY');
   return { writable, isDone: member !== undefined && replicas.length >= Math.max(1, member.shards.length) };
@@ -29,9 +29,9 @@ export const mayBeUndemoted = (
 ): boolean => {
   const { here, groups, probe, touch } = observation;
   const view = valueIfAnswered(groups.get(here));
-  if (!view || memberIn(view, observation)?.role !== 'SECONDARY') return false;
+  if (!view || findLocalMember(view, observation)?.role !== 'SECONDARY') return false;
   return localShards(touch).some((shard) => {
-    const memory = memoryOf(probe, shard);
+    const memory = findShardMemory(probe, shard);
     return (
       isWritable(memory, shard) && (view.status === 'available' || probe?.role === 'PRIMARY' || memory?.wasPrimary)
     );
@@ -50,6 +50,6 @@ export const returnedRegion = (
   const region = awaitedRegion(observation);
   if (region === undefined) return undefined;
   const member = valueIfAnswered(groups.get(region))?.members.find((each) => each.region === region);
-  const theirs = valueIfAnswered(published.get(region));
-  return member?.role === 'SECONDARY' && theirs?.primaryRegion === here ? region : undefined;
+  const publishedThere = valueIfAnswered(published.get(region));
+  return member?.role === 'SECONDARY' && publishedThere?.primaryRegion === here ? region : undefined;
 };

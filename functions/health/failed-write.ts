@@ -1,9 +1,9 @@
 import type { ProbeMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import type { TouchAnswer } from '../contract/touch.ts';
-import { isLoginRefusal } from '../shared/redis-errors.ts';
-import { refusalIn } from '../state/own-region.ts';
-import { answerTo } from './signs.ts';
+import type { TouchResponse } from '../contract/touch.ts';
+import { isAuthError } from '../shared/redis-errors.ts';
+import { findErrorCode } from '../state/local-region.ts';
+import { classifyTestWrite } from './signals.ts';
 
 interface Check {
   readonly role: ProbeMemory['role'];
@@ -18,14 +18,15 @@ interface Check {
  * Builds the record that `Probe` stores for a write that the primary did not accept, so that gdf shows the same verdict
  * and next step as the pages. A slow function or an unresponsive Region proves nothing. Pure.
  */
-export const failedWriteOf = (answer: TouchAnswer | undefined, { role, to }: Check): ProbeMemory['failedWrite'] => {
-  if (!answer || to === undefined) return undefined;
-  const refusal = role === 'PRIMARY' ? refusalIn(answer.local) : answer.remote?.refusal;
-  const hasFailed = role === 'PRIMARY' ? tookNoHeartbeat(answer) : answerTo(answer.remote, to)?.outcome === 'refused';
-  return hasFailed || isLoginRefusal(refusal) ? { to, ...(refusal !== undefined && { refusal }) } : undefined;
+export const toFailedWrite = (response: TouchResponse | undefined, { role, to }: Check): ProbeMemory['failedWrite'] => {
+  if (!response || to === undefined) return undefined;
+  const refusal = role === 'PRIMARY' ? findErrorCode(response.local) : response.remote?.refusal;
+  const hasFailed =
+    role === 'PRIMARY' ? missedHeartbeat(response) : classifyTestWrite(response.remote, to)?.outcome === 'refused';
+  return hasFailed || isAuthError(refusal) ? { to, ...(refusal !== undefined && { refusal }) } : undefined;
 };
 
-const tookNoHeartbeat = ({ local }: TouchAnswer): boolean =>
+const missedHeartbeat = ({ local }: TouchResponse): boolean =>
   local !== undefined &&
   local.cutShort !== 'working' &&
   (local.shards.length === 0 || local.shards.some(({ beat }) => !beat));

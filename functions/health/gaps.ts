@@ -1,7 +1,7 @@
 import type { Gap, Gaps } from '../contract/gaps.ts';
 import type { ProbeMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import type { TouchAnswer } from '../contract/touch.ts';
+import type { TouchResponse } from '../contract/touch.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /*
@@ -19,7 +19,7 @@ const maxGaps = 2 * manyGaps;
 interface Check {
   /** The state that `Probe` stores after this check. */
   readonly memory: ProbeMemory;
-  readonly answer: TouchAnswer | undefined;
+  readonly answer: TouchResponse | undefined;
   /** Undefined if the roles could not be read. */
   readonly primary: Region | undefined;
 }
@@ -29,7 +29,7 @@ export const rememberGaps = (before: Gaps | undefined, check: Check): { readonly
   const { primary = before?.primary, memory } = check;
   const at = memory.lookedAt;
   const kept = before && before.primary === primary ? before.times.filter(({ to = at }) => at - to < windowMs) : [];
-  const failure = failureIn(check);
+  const failure = findFailure(check);
   const isOpen = kept.some(({ to }) => to === undefined);
   const times = failure
     ? [...kept, ...(isOpen ? [] : [{ from: at, ...failure }])]
@@ -38,12 +38,14 @@ export const rememberGaps = (before: Gaps | undefined, check: Check): { readonly
 };
 
 /** The primary Region evaluates its heartbeat. A secondary evaluates its test write and the data that arrives. */
-const failureIn = ({ memory, answer }: Check): Pick<Gap, 'shard'> | undefined => {
+const findFailure = ({ memory, answer }: Check): Pick<Gap, 'shard'> | undefined => {
   const { local, remote } = answer ?? {};
-  const isOwn = memory.role === 'PRIMARY';
-  const isLostThere = remote?.delegatedTo !== undefined && remote.reach === 'unreachable';
-  if (isOwn ? local?.reach === 'unreachable' : memory.badSince !== undefined || isLostThere) return {};
-  const failed = isOwn ? local?.shards.flatMap(({ shard, beat }) => (beat === false ? shard : [])) : remote?.unwritable;
+  const isPrimary = memory.role === 'PRIMARY';
+  const isDelegatedWriteLost = remote?.delegatedTo !== undefined && remote.reach === 'unreachable';
+  if (isPrimary ? local?.reach === 'unreachable' : memory.badSince !== undefined || isDelegatedWriteLost) return {};
+  const failed = isPrimary
+    ? local?.shards.flatMap(({ shard, beat }) => (beat === false ? shard : []))
+    : remote?.unwritable;
   if (!failed?.length) return undefined;
   return failed.length < memory.shards.length ? { shard: failed[0] } : {};
 };
@@ -67,4 +69,5 @@ export const lastGapEnd = (gaps: Gaps | undefined): number =>
   Math.max(0, ...(gaps?.times ?? []).map(({ to = 0 }) => to));
 
 /** Returns the last time that a primary that has failed more than once was observed to recover. Otherwise 0. */
-export const returnedAt = (gaps: Gaps | undefined): number => (gaps && gaps.times.length > 1 ? lastGapEnd(gaps) : 0);
+export const lastRecoveryAt = (gaps: Gaps | undefined): number =>
+  gaps && gaps.times.length > 1 ? lastGapEnd(gaps) : 0;

@@ -1,9 +1,9 @@
 import type { Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
-import { whyContested, whyMoving, whySeparated } from '../decision/guards.ts';
-import { leadsElsewhere } from '../state/roles.ts';
+import { checkChangeInProgress, checkRolesUnclear, checkSeparated } from '../decision/guards.ts';
+import { describePrimaryMismatch } from '../state/roles.ts';
 import type { Availability } from './availability.ts';
-import { publishedIn } from './signs.ts';
+import { getPublishedPrimary } from './signals.ts';
 
 type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
 
@@ -24,25 +24,25 @@ interface SituationInput {
 }
 
 /** Returns the reason why a situation applies, or undefined if it does not. */
-type Row = (facts: SituationInput) => string | undefined;
+type SituationRule = (facts: SituationInput) => string | undefined;
 
 /**
  * The first rule that applies determines the situation. The first three rules depend only on the evidence, and each is
  * also a promotion guard, so a run and `Reconcile` never evaluate the same checks differently.
  */
 export const situations = {
-  separated: ({ evidence }: SituationInput): string | undefined => whySeparated(evidence),
-  moving: ({ evidence }: SituationInput): string | undefined => whyMoving(evidence),
-  contested: ({ evidence }: SituationInput): string | undefined => whyContested(evidence),
+  separated: ({ evidence }: SituationInput): string | undefined => checkSeparated(evidence),
+  moving: ({ evidence }: SituationInput): string | undefined => checkChangeInProgress(evidence),
+  contested: ({ evidence }: SituationInput): string | undefined => checkRolesUnclear(evidence),
   unpublished: ({ evidence, published }: SituationInput): string | undefined =>
-    leadsElsewhere(evidence.roles.primary, published),
+    describePrimaryMismatch(evidence.roles.primary, published),
   served: ({ availability }: SituationInput): string | undefined =>
     availability.state === 'served' ? availability.detail : undefined,
   unserved: ({ availability }: SituationInput): string => availability.detail,
-} as const satisfies Record<SituationName, Row>;
+} as const satisfies Record<SituationName, SituationRule>;
 
 /** Pure and total. */
-export const situationOf = (facts: SituationInput): Situation => {
+export const determineSituation = (facts: SituationInput): Situation => {
   const { unserved, ...earlier } = situations;
   for (const name of Object.keys(earlier) as SituationName[]) {
     const detail = situations[name](facts);
@@ -55,8 +55,12 @@ export const situationOf = (facts: SituationInput): Situation => {
  * Determines the situation for a run's final steps, which only have its evidence. The evidence only identifies the
  * published Region if the local parameter was read. Otherwise `unpublished` cannot be detected.
  */
-export const situationIn = (evidence: Evidence, availability: Availability): Situation =>
-  situationOf({ evidence, availability, published: publishedIn(evidence.roles) ?? evidence.roles.primary });
+export const situationFromEvidence = (evidence: Evidence, availability: Availability): Situation =>
+  determineSituation({
+    evidence,
+    availability,
+    published: getPublishedPrimary(evidence.roles) ?? evidence.roles.primary,
+  });
 
 /**
  * Formats the situation for a page. `served` and `unserved` are omitted, because the page's first two lines already

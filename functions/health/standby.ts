@@ -1,26 +1,26 @@
 import type { Region } from '../contract/region.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { dayMs } from '../shared/time.ts';
+import { describeLocalAuthFailure } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { ownLoginRefusal } from '../state/own-region.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 
 /**
  * Lists the Regions that are unreachable from this published primary. A Region that was replaced is excluded for a day,
  * because operators know that it is down and are notified when it recovers.
  */
-export const standbysAway = (observation: Observation): Region[] => {
+export const listUnreachableStandbys = (observation: Observation): Region[] => {
   const { here, groups, incident, readAt } = observation;
   if (highestPublished(observation)?.primaryRegion !== here) return [];
   const { replaced, since = '' } = incident.outage ?? {};
-  const known = readAt - Date.parse(since) < dayMs ? replaced : undefined;
+  const recentlyReplaced = readAt - Date.parse(since) < dayMs ? replaced : undefined;
   return [...groups].flatMap(([region, { outcome }]) =>
-    outcome === 'dark' && region !== here && region !== known ? region : [],
+    outcome === 'dark' && region !== here && region !== recentlyReplaced ? region : [],
   );
 };
 
 /** Whether all other Regions are unreachable from this Region. */
-export const isAlone = ({ here, groups }: Observation): boolean =>
+export const isIsolated = ({ here, groups }: Observation): boolean =>
   [...groups].every(([region, { outcome }]) => region === here || outcome === 'dark');
 
 /**
@@ -29,9 +29,9 @@ export const isAlone = ({ here, groups }: Observation): boolean =>
  */
 export const noStandby = (observation: Observation): string | undefined => {
   const { here } = observation;
-  const away = standbysAway(observation);
-  return isAlone(observation) && away.length > 0
-    ? `${here} cannot reach ElastiCache in ${away.join(' and ')}`
+  const unreachable = listUnreachableStandbys(observation);
+  return isIsolated(observation) && unreachable.length > 0
+    ? `${here} cannot reach ElastiCache in ${unreachable.join(' and ')}`
     : undefined;
 };
 
@@ -43,6 +43,6 @@ export const standbyDown = ({ here, touch }: Pick<Observation, 'here' | 'touch'>
   const local = valueIfAnswered(touch)?.local;
   if (local === undefined) return undefined;
   if (local.reach === 'unreachable') return `the cache in ${here} is not responding: ${local.detail ?? local.reach}`;
-  const refusesUs = ownLoginRefusal(touch);
-  return refusesUs && `the cache in ${here} ${refusesUs}`;
+  const authFailure = describeLocalAuthFailure(touch);
+  return authFailure && `the cache in ${here} ${authFailure}`;
 };

@@ -3,15 +3,15 @@ import { setTimeout } from 'node:timers/promises';
 import { Logger } from '@aws-lambda-powertools/logger';
 import { Config } from '../contract/config.ts';
 import { SettingMissing } from '../contract/errors.ts';
-import { problems } from '../contract/problems.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import type { Clock, Log } from '../ports.ts';
 import { embeddedMeter } from './embedded-meter.ts';
+import { toLoggable } from './loggable.ts';
 import { readSettings } from './settings.ts';
 import type { LambdaHandler, Step } from './step.ts';
-import { summary } from './summary.ts';
 
 /** The only place where functions use the system clock. */
-const machineClock: Clock = { now: () => new Date(), sleep: async (ms) => setTimeout(ms) };
+const systemClock: Clock = { now: () => new Date(), sleep: async (ms) => setTimeout(ms) };
 
 /**
  * Builds the handler that Lambda calls. The adapters are created on the first invocation, once per container, so that a
@@ -24,7 +24,7 @@ export const deployed = <Out>(step: Step<Out>): LambdaHandler<Out> => {
   return async (event, context) => {
     wired ??= step.inWorld({
       settings: readSettings(process.env, deployedConfig()),
-      clock: machineClock,
+      clock: systemClock,
       log: structuredLog(context.functionName ?? 'failover'),
       meter: embeddedMeter(),
     });
@@ -35,7 +35,7 @@ export const deployed = <Out>(step: Step<Out>): LambdaHandler<Out> => {
 /** Reads the configuration that this function was deployed with. */
 const deployedConfig = (): Config => {
   const parsed = Config.safeParse(readConfigFile());
-  if (!parsed.success) throw new SettingMissing(problems(parsed.error, 'config.json'));
+  if (!parsed.success) throw new SettingMissing(formatZodIssues(parsed.error, 'config.json'));
   return parsed.data;
 };
 
@@ -55,7 +55,7 @@ const readConfigFile = (): unknown => {
 const structuredLog = (service: string): Log => {
   const logger = new Logger({ serviceName: service, logLevel: 'INFO' });
   const clean = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
-    Object.fromEntries(Object.entries(summary(fields) ?? {}));
+    Object.fromEntries(Object.entries(toLoggable(fields) ?? {}));
 
   return {
     info: (message, fields = {}) => logger.info(message, clean(fields)),

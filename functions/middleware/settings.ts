@@ -1,20 +1,20 @@
 import * as z from 'zod';
 import type { Config } from '../contract/config.ts';
 import { SettingMissing } from '../contract/errors.ts';
-import { problems } from '../contract/problems.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import { Region } from '../contract/region.ts';
 import { type Settings, variables } from '../contract/settings.ts';
 
-const ours = Object.values(variables).map((name) => [name, z.string().min(1).optional()] as const);
-const Variables = z.object({ AWS_REGION: Region, ...Object.fromEntries(ours) });
+const variableSchemas = Object.values(variables).map((name) => [name, z.string().min(1).optional()] as const);
+const Variables = z.object({ AWS_REGION: Region, ...Object.fromEntries(variableSchemas) });
 
 /** Reads the environment once. Throws a single `SettingMissing` that lists all problems by variable name. */
 export const readSettings = (environment: Readonly<Record<string, string | undefined>>, config: Config): Settings => {
   const parsed = Variables.safeParse(environment);
-  if (!parsed.success) throw new SettingMissing(problems(parsed.error, 'environment variable'));
+  if (!parsed.success) throw new SettingMissing(formatZodIssues(parsed.error, 'environment variable'));
 
-  const named = Object.entries(variables).map(([setting, name]) => [setting, environment[name]]);
-  return { region: parsed.data.AWS_REGION, config, ...Object.fromEntries(named) };
+  const values = Object.entries(variables).map(([setting, name]) => [setting, environment[name]]);
+  return { region: parsed.data.AWS_REGION, config, ...Object.fromEntries(values) };
 };
 
 /** Returns the value of a setting that this function requires. */

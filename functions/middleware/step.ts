@@ -4,11 +4,11 @@ import type * as z from 'zod';
 import { InvalidRequest } from '../contract/errors.ts';
 import { metrics } from '../contract/names.ts';
 import { shortLine } from '../contract/plain-line.ts';
-import { problems } from '../contract/problems.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import type { Settings } from '../contract/settings.ts';
 import { plainMessage } from '../shared/errors.ts';
+import { toLoggable } from './loggable.ts';
 import type { Adapter, Runtime } from './runtime.ts';
-import { summary } from './summary.ts';
 
 /** The parts of Lambda's context that are used here. Without `getRemainingTimeInMillis`, there is no deadline. */
 export interface LambdaContext {
@@ -59,13 +59,13 @@ export const step = <In, Out, Slice extends object>(
   run: Run<In, Out, Slice>,
 ): Step<Out> => ({
   inWorld: (runtime) => {
-    const act = run(wire(adapters, runtime), runtime.settings);
+    const runStep = run(wire(adapters, runtime), runtime.settings);
 
-    const stack = middy<unknown, Out>({ timeoutEarlyInMillis: leaveItToLambda })
-      .use(endingWarmUps)
+    const stack = middy<unknown, Out>({ timeoutEarlyInMillis: noEarlyTimeout })
+      .use(handleWarmUp)
       .use(logInvocation(runtime))
       .handler(async (event, { awsRequestId }) =>
-        failingPlainly(async () => act(parse(schema, event), { requestId: awsRequestId })),
+        withSanitisedErrors(async () => runStep(parse(schema, event), { requestId: awsRequestId })),
       );
     // Middy's types require Lambda's whole context, but middy only reads `getRemainingTimeInMillis`.
     return (event, context) => stack(event, context as Context);
@@ -77,19 +77,19 @@ export const step = <In, Out, Slice extends object>(
  * frozen with its container and could still make a change when the container thaws, perhaps an hour later. Lambda's
  * timeout kills the process.
  */
-const leaveItToLambda = 0;
+const noEarlyTimeout = 0;
 
 /**
  * The event `{"warmUp": true}` keeps a function warm, or starts it ahead of an invocation that clients will be waiting
  * for. If `before` returns a value, middy responds with that value and skips the step.
  */
-const endingWarmUps: middy.MiddlewareObj = {
+const handleWarmUp: middy.MiddlewareObj = {
   before: ({ event }) => (Object(event).warmUp === true ? 'warm' : undefined),
 };
 
 const parse = <T>(schema: z.ZodType<T>, event: unknown): T => {
   const parsed = schema.safeParse(event);
-  if (!parsed.success) throw new InvalidRequest(problems(parsed.error, 'payload'));
+  if (!parsed.success) throw new InvalidRequest(formatZodIssues(parsed.error, 'payload'));
   return parsed.data;
 };
 
@@ -108,17 +108,17 @@ const maxLength = 4_000;
  * and is copied to execution histories, logs and pages. The same error object is rethrown, which preserves its name and
  * type.
  */
-const failingPlainly = async <T>(work: () => Promise<T>): Promise<T> => {
+const withSanitisedErrors = async <T>(work: () => Promise<T>): Promise<T> => {
   try {
     return await work();
   } catch (error) {
-    if (error instanceof Error) makePlain(error);
+    if (error instanceof Error) sanitiseError(error);
     throw error;
   }
 };
 
-const makePlain = (error: Error): void => {
-  if (error instanceof AggregateError) for (const part of error.errors) if (part instanceof Error) makePlain(part);
+const sanitiseError = (error: Error): void => {
+  if (error instanceof AggregateError) for (const part of error.errors) if (part instanceof Error) sanitiseError(part);
   const message = error.message;
   const plain = shortLine(plainMessage(message), maxLength);
   if (plain === message) return;
@@ -141,7 +141,7 @@ interface Request {
  * The number of levels of the input and output that are logged. Lines are written every minute, and the execution
  * history has the rest.
  */
-const outerLevels = 2;
+const loggedLevels = 2;
 
 /**
  * Logs one structured line per invocation with the input, outcome, reason and duration, and counts failures. Never sets
@@ -151,7 +151,7 @@ const logInvocation = ({ clock, meter, log }: Runtime) => {
   const common = ({ event, context, internal }: Request) => ({
     requestId: context.awsRequestId,
     durationMs: clock.now().getTime() - Number(internal.startedAt),
-    input: summary(event, outerLevels),
+    input: toLoggable(event, loggedLevels),
   });
 
   return {
@@ -159,13 +159,17 @@ const logInvocation = ({ clock, meter, log }: Runtime) => {
       internal.startedAt = clock.now().getTime();
     },
     after: (request: Request): void => {
-      log.info('step done', { ...common(request), output: summary(request.response, outerLevels) });
+      log.info('step done', { ...common(request), output: toLoggable(request.response, loggedLevels) });
     },
     onError: (request: Request): void => {
       const { error } = request;
       const { functionName = 'unnamed' } = request.context;
       meter.count(metrics.stepFailed, { Function: functionName, Error: error?.name ?? 'Error' });
-      log.warn('step failed', { ...common(request), error: summary(error?.name), reason: summary(error?.message) });
+      log.warn('step failed', {
+        ...common(request),
+        error: toLoggable(error?.name),
+        reason: toLoggable(error?.message),
+      });
     },
   };
 };

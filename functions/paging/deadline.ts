@@ -6,7 +6,11 @@ import { isPausing } from './lead/game-day.ts';
  * Returns the last moment at which an approval is useful. A game day may end its outage before the request expires.
  * Pure.
  */
-export const deadlineOf = ({ expiresAt }: ApprovalRequest, pause: GameDayPause | undefined, now: number): string => {
+export const getApprovalDeadline = (
+  { expiresAt }: ApprovalRequest,
+  pause: GameDayPause | undefined,
+  now: number,
+): string => {
   const givesUpAt = isPausing(pause, now) ? pause?.givesUpAt : undefined;
   return givesUpAt !== undefined && Date.parse(givesUpAt) < Date.parse(expiresAt) ? givesUpAt : expiresAt;
 };

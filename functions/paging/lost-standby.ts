@@ -1,5 +1,5 @@
-import type { Outage, Standing } from '../contract/journal.ts';
-import { reasonOf } from '../problems/problem.ts';
+import type { ActiveAlert, Outage } from '../contract/journal.ts';
+import { toProblemName } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /*
@@ -18,7 +18,7 @@ export const isSameLoss = (one: string, other: string): boolean =>
  * Whether the other entry's primary was in the lost Region and its outage opened an incident. A backed-up cache's
  * `ALARM` skips the incident only if a grouped page has already opened one.
  */
-export const hasWokenSince = (
+export const hasAlertedSince = (
   outage: Outage | undefined,
   { since, isBackedUp }: { readonly since: string; readonly isBackedUp: boolean },
 ): boolean =>
@@ -27,10 +27,11 @@ export const hasWokenSince = (
   outage.told.some(({ topic, isQuiet }) => !isQuiet || (isBackedUp && topic === 'began'));
 
 /** Whether the other entry also lost its last standby and still reports that problem. */
-export const missesStandbySince = (
-  standing: readonly Standing[] | undefined,
+export const lacksStandbySince = (
+  standing: readonly ActiveAlert[] | undefined,
   { reason, since }: { readonly reason: string; readonly since: string },
 ): boolean =>
   (standing ?? []).some(
-    (one) => reasonOf(one.reason) === reason && one.detail !== undefined && isSameLoss(one.firstSeenAt ?? '', since),
+    (one) =>
+      toProblemName(one.reason) === reason && one.detail !== undefined && isSameLoss(one.firstSeenAt ?? '', since),
   );

@@ -1,5 +1,5 @@
 import type { Outage, ReconcileMemory } from '../contract/journal.ts';
-import { rowOf } from '../problems/problem.ts';
+import { getProblemDefinition } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /** A failure within this time after recovery counts as the same outage. */
@@ -14,7 +14,7 @@ export const isEnd = (topic: string | undefined): boolean => topic === 'over' ||
 
 export const isFailure = (topic: string): boolean => topic.startsWith('failed:');
 
-const instant = (ms: number): string => new Date(ms).toISOString();
+const toIsoString = (ms: number): string => new Date(ms).toISOString();
 
 interface OutageCheck {
   readonly isServed: boolean;
@@ -26,22 +26,22 @@ interface OutageCheck {
 }
 
 /** Returns the outage record after another check, or undefined if there is nothing to keep. */
-export const followOutage = (
+export const trackOutage = (
   before: Outage | undefined,
   { isServed, since, now, isReplaced }: OutageCheck,
 ): Outage | undefined => {
-  if (!isServed) return before?.downSince && !before.servedSince ? before : begin(before, { since, now });
+  if (!isServed) return before?.downSince && !before.servedSince ? before : beginOutage(before, { since, now });
   // If the outage was never paged, its end does not need a page either.
-  if (!before || isUnknownToPeople(before)) return undefined;
-  if (!before.servedSince) return servedFrom(before, endBeforeRelapse(before) ?? instant(now));
+  if (!before || wasNeverPaged(before)) return undefined;
+  if (!before.servedSince) return markRecovered(before, endBeforeRelapse(before) ?? toIsoString(now));
   return hasEnded(before, now) && wasEndPaged(before) && (isReplaced || !awaitsReplaced(before)) ? undefined : before;
 };
 
 /** If the end of an earlier outage was never paged, the next outage inherits its incidents. */
-const isUnknownToPeople = ({ told, incidents = [] }: Outage): boolean => told.length + incidents.length === 0;
+const wasNeverPaged = ({ told, incidents = [] }: Outage): boolean => told.length + incidents.length === 0;
 
-const servedFrom = (outage: Outage, servedSince: string): Outage =>
-  changed(outage, { downSince: undefined, servedBefore: undefined, servedSince });
+const markRecovered = (outage: Outage, servedSince: string): Outage =>
+  updateOutage(outage, { downSince: undefined, servedBefore: undefined, servedSince });
 
 /**
  * Returns the end time that was already paged, if the relapse after it was never paged. Such a relapse does not change
@@ -54,11 +54,11 @@ const endBeforeRelapse = (outage: Outage): string | undefined =>
  * Returns the outage record during a switchover. The write pause is neither an outage nor a relapse, so a failure that
  * began after `movingSince` is removed, unless it was already paged.
  */
-export const duringMove = (before: Outage | undefined, movingSince: number): Outage | undefined => {
+export const excludeSwitchoverPause = (before: Outage | undefined, movingSince: number): Outage | undefined => {
   if (before?.downSince === undefined || Date.parse(before.downSince) < movingSince) return before;
-  if (isUnknownToPeople(before)) return undefined;
+  if (wasNeverPaged(before)) return undefined;
   const servedSince = endBeforeRelapse(before);
-  return servedSince === undefined ? before : servedFrom(before, servedSince);
+  return servedSince === undefined ? before : markRecovered(before, servedSince);
 };
 
 /** Whether the end of the outage was paged but the replaced Region has not returned yet. */
@@ -93,13 +93,17 @@ const endDueMs = 5 * minuteMs;
 export const isEndPending = (outage: Outage, now: number): boolean =>
   outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < endDueMs && !wasEndPaged(outage);
 
-const begin = (before: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
+const beginOutage = (before: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
   const served = before?.servedSince === undefined ? 0 : now - Date.parse(before.servedSince);
   if (before && served <= relapseMs)
-    return changed(before, { downSince: instant(since), servedBefore: before.servedSince, servedSince: undefined });
+    return updateOutage(before, {
+      downSince: toIsoString(since),
+      servedBefore: before.servedSince,
+      servedSince: undefined,
+    });
   return {
-    since: instant(since),
-    downSince: instant(since),
+    since: toIsoString(since),
+    downSince: toIsoString(since),
     // The new outage keeps waiting for a replaced Region that has not returned.
     ...(before && awaitsReplaced(before) ? { replaced: before.replaced, told: before.told.slice(-1) } : { told: [] }),
     ...(before?.incidents && { incidents: before.incidents }),
@@ -107,7 +111,7 @@ const begin = (before: Outage | undefined, { since, now }: { since: number; now:
   };
 };
 
-const changed = (outage: Outage, parts: Partial<Outage>): Outage => {
+const updateOutage = (outage: Outage, parts: Partial<Outage>): Outage => {
   const { downSince, servedSince, servedBefore, replaced, ...rest } = { ...outage, ...parts };
   return {
     ...rest,
@@ -120,7 +124,7 @@ const changed = (outage: Outage, parts: Partial<Outage>): Outage => {
 };
 
 /** Whether a series of failed checks began after the outage ended, which makes it a new outage or a relapse. */
-export const isAfter = (outage: Outage | undefined, since: number | undefined): boolean =>
+export const beganAfterRecovery = (outage: Outage | undefined, since: number | undefined): boolean =>
   outage?.servedSince !== undefined && since !== undefined && since > Date.parse(outage.servedSince);
 
 interface NewPage {
@@ -135,20 +139,21 @@ interface NewPage {
 }
 
 /** Adds a page to the outage record, and starts a new record if there is none. */
-export const notePaged = (
+export const recordOutagePage = (
   before: Outage | undefined,
   { topic, now, since, replaced, incidents, isQuiet }: NewPage,
 ): Outage => {
   const beganAt = since ?? (isFailure(topic) ? now : undefined);
-  const outage = before && !isAfter(before, beganAt) ? before : begin(before, { since: beganAt ?? now, now });
-  const told = [...outage.told, { topic, at: instant(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
+  const outage =
+    before && !beganAfterRecovery(before, beganAt) ? before : beginOutage(before, { since: beganAt ?? now, now });
+  const told = [...outage.told, { topic, at: toIsoString(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
   const isOver = topic === 'over';
   // The old Region's return is paged only once. If the same outage ends again later, it does not wait for that Region.
   const hasFollowed = outage.told.findLast((page) => isEnd(page.topic))?.topic === 'follows';
-  return changed(outage, {
+  return updateOutage(outage, {
     told,
     ...(isOver && hasFollowed && { replaced: undefined }),
-    ...(isOver && { downSince: undefined, servedSince: outage.servedSince ?? instant(now) }),
+    ...(isOver && { downSince: undefined, servedSince: outage.servedSince ?? toIsoString(now) }),
     servedBefore: undefined,
     ...(replaced !== undefined && { replaced }),
     ...(incidents && { incidents }),
@@ -159,11 +164,11 @@ export const notePaged = (
  * Records a difference page in the outage if no other page has reported it. Only an outage with a recorded page gets a
  * final page with its duration and data loss.
  */
-export const noteDifference = (outage: Outage, differences: ReconcileMemory['standing'] = []): Outage => {
+export const recordDifferencePage = (outage: Outage, differences: ReconcileMemory['standing'] = []): Outage => {
   const { downSince } = outage;
   if (downSince === undefined || pagesSinceEnd(outage).length > 0) return outage;
   const paged = differences.find(
-    ({ reason, pagedAt = '' }) => rowOf({ reason }).explains === 'outage' && pagedAt > downSince,
+    ({ reason, pagedAt = '' }) => getProblemDefinition({ reason }).explains === 'outage' && pagedAt > downSince,
   );
-  return paged?.pagedAt ? notePaged(outage, { topic: 'difference', now: Date.parse(paged.pagedAt) }) : outage;
+  return paged?.pagedAt ? recordOutagePage(outage, { topic: 'difference', now: Date.parse(paged.pagedAt) }) : outage;
 };

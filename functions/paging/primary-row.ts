@@ -8,7 +8,7 @@ import type { Observation } from '../state/observation.ts';
 import { clientsLine } from './lead/lead.ts';
 
 /** One check's observation of a datastore or cache. Only a datastore has `groups` and a `successor`. */
-interface Seen extends Pick<Observation, 'here' | 'name' | 'published'>, Partial<Pick<Observation, 'groups'>> {
+interface RowInput extends Pick<Observation, 'here' | 'name' | 'published'>, Partial<Pick<Observation, 'groups'>> {
   /** Undefined if nothing is published, in which case no test write was made. */
   readonly availability: Availability | undefined;
   readonly successor?: Successor | undefined;
@@ -19,34 +19,38 @@ interface Seen extends Pick<Observation, 'here' | 'name' | 'published'>, Partial
  * partitioned Region may have been replaced without detecting it, so a row is `ok` only if every Region's parameter
  * agrees.
  */
-export const primaryRow = (seen: Seen): PrimaryRow => {
+export const primaryRow = (input: RowInput): PrimaryRow => {
   const {
     here,
     name,
     published,
     availability = { state: 'unknown', detail: 'no parameter is published in this Region' },
-  } = seen;
-  const own = valueIfAnswered(published.get(here));
-  const rivals = claimsIn(seen).filter(({ primary }) => primary !== own?.primaryRegion);
+  } = input;
+  const local = valueIfAnswered(published.get(here));
+  const conflicts = listPrimaryClaims(input).filter(({ primary }) => primary !== local?.primaryRegion);
   const doubts = [
-    ...rivals.map(({ source, primary }) => `${source} reports ${primary}`),
+    ...conflicts.map(({ source, primary }) => `${source} reports ${primary}`),
     ...[...published].flatMap(([region, result]) =>
       valueIfAnswered(result) ? [] : `could not read a parameter in ${region}`,
     ),
   ];
-  const isWell = doubts.length === 0 && availability.state === 'served' && !areAnyStranded(availability.dns);
+  const isHealthy = doubts.length === 0 && availability.state === 'served' && !areAnyStranded(availability.dns);
   return {
     datastore: name,
-    state: isWell ? 'ok' : 'ATTENTION',
-    primary: own ? `${own.primaryRegion}${rivals.length > 0 ? ', DISPUTED' : ''}` : 'unknown',
+    state: isHealthy ? 'ok' : 'ATTENTION',
+    primary: local ? `${local.primaryRegion}${conflicts.length > 0 ? ', DISPUTED' : ''}` : 'unknown',
     doubts: doubts.join('; ') || 'none',
     clients: clientsLine(availability),
-    epoch: own ? formatEpoch(own.epoch) : 'unknown',
+    epoch: local ? formatEpoch(local.epoch) : 'unknown',
   };
 };
 
 /** Lists each source that reports a primary. */
-const claimsIn = ({ published, groups, successor }: Seen): readonly { source: string; primary: string }[] => [
+const listPrimaryClaims = ({
+  published,
+  groups,
+  successor,
+}: RowInput): readonly { source: string; primary: string }[] => [
   ...[...published].flatMap(([region, result]) => {
     const primary = valueIfAnswered(result)?.primaryRegion;
     return primary ? { source: `the parameter in ${region}`, primary } : [];

@@ -1,6 +1,6 @@
 import type { Outage } from '../contract/journal.ts';
 import { repeatMs } from '../problems/memory.ts';
-import { ageOf, minuteMs } from '../shared/time.ts';
+import { minuteMs, timestampAgeMs } from '../shared/time.ts';
 import type { Topic } from './outage-log.ts';
 import { isEnd, isFailure, pagesSinceEnd } from './outage-log.ts';
 
@@ -9,10 +9,10 @@ const repeatChangedMs = 10 * minuteMs;
 
 /** Whether a page about an outage is due: its topic is new, or it is time to repeat it. */
 export const isPageDue = (outage: Outage | undefined, topic: Topic, now: number): boolean => {
-  const last = outage && lastOfKind(outage, topic);
+  const last = outage && findLastOfKind(outage, topic);
   if (topic === 'over' && last?.topic === 'follows') return false;
-  if (!last || kindOf(last.topic) !== kindOf(topic)) return true;
-  return ageOf(last.at, now) >= (last.topic === topic ? repeatMs : repeatChangedMs);
+  if (!last || getTopicKind(last.topic) !== getTopicKind(topic)) return true;
+  return timestampAgeMs(last.at, now) >= (last.topic === topic ? repeatMs : repeatChangedMs);
 };
 
 /** Whether a failed run was paged too recently to be repeated, and the outage has not ended since. */
@@ -23,17 +23,17 @@ export const wasFailurePaged = (outage: Outage, now: number): boolean =>
 const quietMs = 2 * minuteMs;
 
 /** Whether the outage has outlasted a non-urgent page and has no open incident. */
-export const isWakeOwed = (outage: Outage, now: number): boolean => {
+export const isEscalationDue = (outage: Outage, now: number): boolean => {
   const last = pagesSinceEnd(outage).at(-1);
-  return last?.isQuiet === true && outage.incidents?.length === 0 && ageOf(last.at, now) >= quietMs;
+  return last?.isQuiet === true && outage.incidents?.length === 0 && timestampAgeMs(last.at, now) >= quietMs;
 };
 
 /** Each error is its own kind, so that a different error is paged immediately. All held runs are one kind. */
-const kindOf = (topic: string): string => (isFailure(topic) ? topic : topic.split(':', 1).join());
+const getTopicKind = (topic: string): string => (isFailure(topic) ? topic : topic.split(':', 1).join());
 
 /**
  * Returns the last page of the same kind, or a later end-of-outage page. Other kinds are ignored, because failed and
  * held runs may alternate and must not reset each other's repeat interval.
  */
-const lastOfKind = ({ told }: Outage, topic: string): Outage['told'][number] | undefined =>
-  told.findLast((page) => isEnd(topic) || isEnd(page.topic) || kindOf(page.topic) === kindOf(topic));
+const findLastOfKind = ({ told }: Outage, topic: string): Outage['told'][number] | undefined =>
+  told.findLast((page) => isEnd(topic) || isEnd(page.topic) || getTopicKind(page.topic) === getTopicKind(topic));

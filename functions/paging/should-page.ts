@@ -8,7 +8,10 @@ import type { Silence } from './silence.ts';
  * Returns the reason that a run's result is not paged. Undefined if it is paged, because the run changed something or
  * an operator started or responded to it.
  */
-export const whyRunIsSilent = ({ run, approval, unapproved }: RunState, { outcome }: Outcome): Silence | undefined => {
+export const getRunSilenceReason = (
+  { run, approval, unapproved }: RunState,
+  { outcome }: Outcome,
+): Silence | undefined => {
   if (isDryRun(run) && isGdfDryRun(run.execution.name)) return 'GdfShowsIt';
   // A game day retries such a run and reports the result when it finishes.
   if (run.requestedBy === gameDayRequester && outcome === 'held') return 'GameDayReports';

@@ -1,12 +1,12 @@
-import { type Advice, advice, gdf, stackName, stating } from '../contract/advice.ts';
-import { wholeCore } from '../contract/cache-access.ts';
+import { type Advice, advice, gdf, stackName, withStatement } from '../contract/advice.ts';
+import { fullCoreMemoryMb } from '../contract/cache-access.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /**
  * The definition of an ongoing problem. To add one, add an entry here, a check that detects it, and a section in
  * docs/runbook.md with the same name. The name appears in subjects and dedup keys, so it must never change.
  */
-export interface Row {
+export interface ProblemDefinition {
   /** A short description for the first line of the page. */
   readonly summary: string;
   /** A task for the operator, never "nothing". It must be valid whether automation is on or off. */
@@ -48,15 +48,15 @@ export interface Row {
 /** Pages on the third consecutive pass. A pass starts a few seconds before or after its minute. */
 export const transientMs = 1.5 * minuteMs;
 /** How long another Region may be unreachable before it is paged. Short network failures are transient. */
-const awayMs = 10 * minuteMs;
+const unreachableMs = 10 * minuteMs;
 /** Enough time for two passes in the takeover Region, plus a minute for Route 53 to detect their effect. */
 const flagMs = 2.5 * minuteMs;
 
-export const rebuild = 'Keep clients off the old primary. Then rebuild the Global Datastore.';
-const removeCause = 'Fix the cause below. If it is on the AWS side, check the AWS Health Dashboard.';
+export const rebuildAdvice = 'Keep clients off the old primary. Then rebuild the Global Datastore.';
+const fixCause = 'Fix the cause below. If it is on the AWS side, check the AWS Health Dashboard.';
 const findPrimary =
   'Find out which Region is the primary. If clients are pointed elsewhere, start a run in that Region.';
-const recordStays = 'The DNS record was not changed.';
+const recordUnchanged = 'The DNS record was not changed.';
 
 /**
  * A replication problem keeps the name under which it was first detected, so this text must suit both stopped and
@@ -69,7 +69,7 @@ const replication = {
   // A resync or a burst of writes is transient.
   afterMs: 5 * minuteMs,
   returnsWithinMs: 5.5 * minuteMs,
-} as const satisfies Row;
+} as const satisfies ProblemDefinition;
 
 /** Problems in which the published state differs from reality. Each opens an incident and is paged every hour. */
 export const differences = {
@@ -132,7 +132,7 @@ export const differences = {
     todo: 'Stop the writers, or keep a copy of what they write, unless you know that no Region is being promoted.',
     changed:
       'A promotion cannot be cancelled. When it completes, any writes that have not reached the promoted Region are lost.',
-    afterLoss: stating(
+    afterLoss: withStatement(
       'MayLose',
       'Restart the writers if you stopped them. If the primary has moved, notify the data owners: writes during the promotion may be lost.',
     ),
@@ -192,14 +192,14 @@ export const differences = {
   },
   Unreadable: {
     summary: 'ElastiCache or Parameter Store cannot be read in this Region',
-    todo: removeCause,
+    todo: fixCause,
     blocks: true,
     afterMs: transientMs,
     explains: 'nothing',
   },
   PublicationFailed: {
     summary: 'the parameter could not be updated',
-    todo: removeCause,
+    todo: fixCause,
     changed: 'The parameter in this Region may be out of date.',
     blocks: true,
   },
@@ -219,7 +219,7 @@ export const differences = {
   RecordBusy: {
     summary: 'Route 53 is too busy to change the DNS record',
     todo: 'Stop other changes in Route 53. If DNS clients cannot wait, point them to the primary manually.',
-    changed: recordStays,
+    changed: recordUnchanged,
     afterMs: transientMs,
     explains: 'record',
   },
@@ -263,8 +263,8 @@ export const differences = {
     explains: 'nothing',
   },
   /** Any error without an entry of its own. The page shows the error's name. */
-  ReconcileFailed: { summary: 'Reconcile failed', todo: removeCause },
-} as const satisfies Record<string, Row>;
+  ReconcileFailed: { summary: 'Reconcile failed', todo: fixCause },
+} as const satisfies Record<string, ProblemDefinition>;
 
 /**
  * Problems that would hinder the next failover, most serious first. Each is paged once a day, and opens an incident if
@@ -273,7 +273,7 @@ export const differences = {
 export const findings = {
   Separated: {
     summary: 'a cluster has left the Global Datastore, so no Region can take over',
-    todo: rebuild,
+    todo: rebuildAdvice,
     changed: 'This page repeats daily until you rebuild the Global Datastore.',
     blocks: true,
   },
@@ -287,7 +287,7 @@ export const findings = {
   RecordConflict: {
     summary: 'something is blocking changes to the DNS record',
     todo: 'Make the DNS record a plain CNAME to the primary. If it is protected, remove the protection first.',
-    changed: recordStays,
+    changed: recordUnchanged,
     blocks: true,
     explains: 'record',
   },
@@ -344,14 +344,14 @@ export const findings = {
   },
   CacheTooLarge: {
     summary: 'a check cannot read all shards in time',
-    todo: `Set functionMemory to ${wholeCore} for this datastore and deploy. If it is already set, see the runbook.`,
+    todo: `Set functionMemory to ${fullCoreMemoryMb} for this datastore and deploy. If it is already set, see the runbook.`,
     blocks: true,
     // One slow invocation proves nothing.
     afterMs: 10 * minuteMs,
   },
   ManyShards: {
     summary: 'the checks do not have enough memory for this many shards',
-    todo: `Set functionMemory to ${wholeCore} for this datastore and deploy.`,
+    todo: `Set functionMemory to ${fullCoreMemoryMb} for this datastore and deploy.`,
   },
   RestartWouldFail: {
     summary: 'the service would not pick up the new endpoint',
@@ -399,12 +399,12 @@ export const findings = {
   NoStandby: {
     summary: 'no standby Region is responding',
     todo: 'First check for a page from another Region: if this Region is isolated, another may take over. If there is none, check the AWS Health Dashboard.',
-    afterMs: awayMs,
+    afterMs: unreachableMs,
   },
   StandbyAway: {
     summary: 'a standby Region is not responding',
     todo: 'Check the AWS Health Dashboard for the unresponsive standby Region. It cannot take over until it recovers.',
-    afterMs: awayMs,
+    afterMs: unreachableMs,
   },
   StandbySilent: {
     summary: 'a standby Region may be unable to page you',
@@ -494,7 +494,7 @@ export const findings = {
     wakes: true,
     explains: 'nothing',
   },
-} as const satisfies Record<string, Row>;
+} as const satisfies Record<string, ProblemDefinition>;
 
 /**
  * Problems that would hinder the next restore of a cache under `backups`. Their checks provide advice that is specific
@@ -513,4 +513,4 @@ export const restoreFindings = {
   },
   RestoreUntested: { summary: 'no restore test has passed recently', todo: 'Start one.', pagedBy: 'nobody' },
   NotChecked: { summary: 'part of a restore cannot be checked', todo: 'Start a dry run.', pagedBy: 'nobody' },
-} as const satisfies Record<string, Row>;
+} as const satisfies Record<string, ProblemDefinition>;

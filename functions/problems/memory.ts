@@ -1,7 +1,15 @@
-import type { Obstacle, ReconcileMemory, Standing } from '../contract/journal.ts';
+import type { ActiveAlert, FailoverBlocker, ReconcileMemory } from '../contract/journal.ts';
 import { shortLine } from '../contract/plain-line.ts';
-import { ageOf, dayMs, hourMs, minuteMs } from '../shared/time.ts';
-import { delayOf, isBlocking, isDaily, nameOf, type Problem, rowOf, withoutRegion } from './problem.ts';
+import { dayMs, hourMs, minuteMs, timestampAgeMs } from '../shared/time.ts';
+import {
+  getAlertName,
+  getPagingDelay,
+  getProblemDefinition,
+  isBlocking,
+  isDaily,
+  type Problem,
+  withoutRegion,
+} from './problem.ts';
 
 /**
  * The active alerts that the notifier keeps between passes, and the decisions that are based on them. Everything here
@@ -19,49 +27,52 @@ export const repeatMs = hourMs;
  */
 const forgottenMs = 10 * minuteMs;
 /** A problem is resolved once it has been absent for three one-minute passes. */
-const overMs = 2.5 * minuteMs;
+const resolvedAfterMs = 2.5 * minuteMs;
 /** DynamoDB bills writes by the kilobyte. */
-const longestDetail = 300;
+const maxDetailLength = 300;
 
-interface Reviewed<T> {
-  readonly standing: readonly Standing[];
+interface AlertReview<T> {
+  readonly standing: readonly ActiveAlert[];
   /** The problems to page now. Each has separate timestamps and a separate page, so that one cannot hide another. */
   readonly due: readonly T[];
   /** The paged problems that are resolved. They stay in `standing` until the resolution has been paged. */
-  readonly over: readonly Standing[];
+  readonly over: readonly ActiveAlert[];
 }
 
 /** Updates the active alerts with the problems that a pass found. */
-export const review = <T extends Problem>(
-  before: readonly Standing[],
+export const reviewAlerts = <T extends Problem>(
+  before: readonly ActiveAlert[],
   { found, now }: { readonly found: readonly T[]; readonly now: Date },
-): Reviewed<T> => {
-  const age = (instant: string): number => ageOf(instant, now.getTime());
-  const isRecent = ({ lastSeenAt }: Standing): boolean => age(lastSeenAt) < forgottenMs;
+): AlertReview<T> => {
+  const age = (instant: string): number => timestampAgeMs(instant, now.getTime());
+  const isRecent = ({ lastSeenAt }: ActiveAlert): boolean => age(lastSeenAt) < forgottenMs;
   // The resolution of a paged problem must also be paged, no matter how long ago the last pass ran.
-  const needsEnd = ({ lastSeenAt, pagedAt }: Standing): boolean =>
+  const needsResolutionPage = ({ lastSeenAt, pagedAt }: ActiveAlert): boolean =>
     pagedAt !== undefined && Number.isFinite(age(lastSeenAt));
-  const mayReturn = (one: Standing): boolean =>
-    age(one.lastSeenAt) < (rowOf(one).returnsWithinMs ?? Number.NEGATIVE_INFINITY);
+  const mayReturn = (alert: ActiveAlert): boolean =>
+    age(alert.lastSeenAt) < (getProblemDefinition(alert).returnsWithinMs ?? Number.NEGATIVE_INFINITY);
   // One fault may show up as several differences in turn, so an absent difference keeps its start time while another is
   // present.
-  const isTroubled = found.some((problem) => !isDaily(problem));
+  const hasDifference = found.some((problem) => !isDaily(problem));
   const absent = before
-    .filter((one) => !found.some((each) => nameOf(each) === one.reason) && (isRecent(one) || needsEnd(one)))
+    .filter(
+      (alert) =>
+        !found.some((each) => getAlertName(each) === alert.reason) && (isRecent(alert) || needsResolutionPage(alert)),
+    )
     .map(({ firstSeenAt, detail: _, ...rest }) => ({
       ...rest,
-      ...(((isTroubled && !isDaily(rest)) || mayReturn(rest)) && firstSeenAt && { firstSeenAt }),
+      ...(((hasDifference && !isDaily(rest)) || mayReturn(rest)) && firstSeenAt && { firstSeenAt }),
     }));
   const at = now.toISOString();
   const present = found.map((problem) => {
-    const reason = nameOf(problem);
-    const known = before.find((one) => one.reason === reason);
+    const reason = getAlertName(problem);
+    const known = before.find((alert) => alert.reason === reason);
     // A problem that an outage has muted may end with that outage, so its paging delay starts over.
-    const isAnew = !known || !isRecent(known) || (problem.isMuted && isDaily(problem) && !known.pagedAt);
-    const firstSeenAt = (!isAnew && known.firstSeenAt) || at;
-    const hasLasted = age(firstSeenAt) >= delayOf(problem);
-    const detail = shortLine(problem.detail, longestDetail);
-    const pagedAt = rowOf(problem).isEvent && known?.detail !== detail ? undefined : known?.pagedAt;
+    const startsOver = !known || !isRecent(known) || (problem.isMuted && isDaily(problem) && !known.pagedAt);
+    const firstSeenAt = (!startsOver && known.firstSeenAt) || at;
+    const hasLasted = age(firstSeenAt) >= getPagingDelay(problem);
+    const detail = shortLine(problem.detail, maxDetailLength);
+    const pagedAt = getProblemDefinition(problem).isEvent && known?.detail !== detail ? undefined : known?.pagedAt;
     const wasPaged = pagedAt !== undefined && age(pagedAt) < (isDaily(problem) ? dayMs : repeatMs);
     const entry = { reason, firstSeenAt, lastSeenAt: at, detail, ...(pagedAt && { pagedAt }) };
     return { problem, entry, isDue: hasLasted && !wasPaged };
@@ -69,15 +80,15 @@ export const review = <T extends Problem>(
   return {
     standing: [...absent, ...present.map(({ entry }) => entry)],
     due: present.flatMap(({ problem, isDue }) => (isDue ? [problem] : [])),
-    over: absent.filter((one) => one.pagedAt && age(one.lastSeenAt) >= overMs && !mayReturn(one)),
+    over: absent.filter((alert) => alert.pagedAt && age(alert.lastSeenAt) >= resolvedAfterMs && !mayReturn(alert)),
   };
 };
 
 /** Marks a problem as paged, either by the notifier or by a run in its own page. */
-export const withPaged = (standing: readonly Standing[], name: string, now: Date): Standing[] => {
+export const withPaged = (standing: readonly ActiveAlert[], name: string, now: Date): ActiveAlert[] => {
   const at = now.toISOString();
   const entry = standing.find(({ reason }) => reason === name) ?? { reason: name, firstSeenAt: at, lastSeenAt: at };
-  return [...standing.filter((one) => one !== entry), { ...entry, pagedAt: at }];
+  return [...standing.filter((alert) => alert !== entry), { ...entry, pagedAt: at }];
 };
 
 /**
@@ -90,7 +101,7 @@ export const lastPagedAt = (memory: Pick<ReconcileMemory, 'standing'> | undefine
  * Whether a problem already had an incident before the given time. Operators have acknowledged that incident, so the
  * next page will not alert anyone.
  */
-export const isKnownFromBefore = (
+export const hadIncidentBefore = (
   memory: Pick<ReconcileMemory, 'standing'> | undefined,
   name: string,
   at: number,
@@ -100,38 +111,39 @@ export const isKnownFromBefore = (
 };
 
 /** Lists the problems that have been paged and are still ongoing. */
-export const pagedProblems = (standing: readonly Standing[] = []): readonly Standing[] =>
-  standing.filter((one) => one.pagedAt && goesOn(one));
+export const pagedProblems = (standing: readonly ActiveAlert[] = []): readonly ActiveAlert[] =>
+  standing.filter((alert) => alert.pagedAt && isOngoing(alert));
 
 /** Lists the ongoing problems that have been paged or that currently put writes at risk. */
-export const openProblems = (standing: readonly Standing[] = []): readonly Standing[] => standing.filter(isOpen);
+export const openProblems = (standing: readonly ActiveAlert[] = []): readonly ActiveAlert[] => standing.filter(isOpen);
 
 /** An intermittent problem keeps its start time while it is absent. */
-const goesOn = (one: Standing): boolean =>
-  one.firstSeenAt !== undefined && (one.detail !== undefined || rowOf(one).returnsWithinMs === undefined);
+const isOngoing = (alert: ActiveAlert): boolean =>
+  alert.firstSeenAt !== undefined &&
+  (alert.detail !== undefined || getProblemDefinition(alert).returnsWithinMs === undefined);
 
-const isOpen = (one: Standing): boolean =>
-  Boolean(goesOn(one) && (one.pagedAt || (one.detail && rowOf(one).afterLoss)));
+const isOpen = (alert: ActiveAlert): boolean =>
+  Boolean(isOngoing(alert) && (alert.pagedAt || (alert.detail && getProblemDefinition(alert).afterLoss)));
 
 /**
  * Lists everything that a Region knows would hinder its next failover, for `gdf ready`, dry runs and game days. This
  * includes the readiness findings and the notifier's other problems. A difference only counts once it is open, because
  * most clear immediately. `checked` is a more recent result of the readiness checks.
  */
-export const obstaclesIn = (
+export const listFailoverBlockers = (
   memory: Pick<ReconcileMemory, 'standing' | 'obstacles'> | undefined,
-  checked: readonly Obstacle[] = memory?.obstacles ?? [],
-): Obstacle[] => {
+  checked: readonly FailoverBlocker[] = memory?.obstacles ?? [],
+): FailoverBlocker[] => {
   const known = [...checked, ...(memory?.obstacles ?? [])].map(({ reason }) => reason);
   const others = (memory?.standing ?? [])
-    .filter((one) => isOpen(one) || (goesOn(one) && isDaily(one)))
-    .map((one) => ({ reason: withoutRegion(one.reason), detail: detailOf(one) }))
+    .filter((alert) => isOpen(alert) || (isOngoing(alert) && isDaily(alert)))
+    .map((alert) => ({ reason: withoutRegion(alert.reason), detail: getAlertDetail(alert) }))
     .filter(({ reason }) => !known.includes(reason));
   return [...others, ...checked].toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
 };
 
 /** A Region on release 0.2.0 does not store the detail. */
-export const detailOf = (one: Standing): string => one.detail ?? rowOf(one).summary;
+export const getAlertDetail = (alert: ActiveAlert): string => alert.detail ?? getProblemDefinition(alert).summary;
 
 /**
  * `Reconcile` checks readiness every hour. If it has missed two checks, either it is not running or it finds that

@@ -1,9 +1,9 @@
 import { type Advice, advice, quoted } from '../contract/advice.ts';
-import type { Obstacle } from '../contract/journal.ts';
+import type { FailoverBlocker } from '../contract/journal.ts';
 import type { PageCommand, PageRequest } from '../contract/message.ts';
-import { anotherError } from '../shared/runbook-link.ts';
+import { otherErrorSection } from '../shared/runbook-link.ts';
 import { storedAdvice } from '../shared/stored-advice.ts';
-import { differences, findings, type Row, restoreFindings } from './catalogue.ts';
+import { differences, findings, type ProblemDefinition, restoreFindings } from './catalogue.ts';
 
 const catalogue = { ...differences, ...findings, ...restoreFindings };
 
@@ -40,7 +40,7 @@ export type Finding = Pick<Problem, 'reason' | 'detail'>;
 export const isProblemName = (name: string): name is ProblemName => Object.hasOwn(catalogue, name);
 
 /** Returns the name under which a problem is stored and paged. */
-export const nameOf = ({ reason, error = reason, of }: Pick<Problem, 'reason' | 'error' | 'of'>): string =>
+export const getAlertName = ({ reason, error = reason, of }: Pick<Problem, 'reason' | 'error' | 'of'>): string =>
   of === undefined ? error : `${error} (${of})`;
 
 export const withoutRegion = (name: string): string => name.split(' ', 1).join();
@@ -49,24 +49,26 @@ export const withoutRegion = (name: string): string => name.split(' ', 1).join()
  * Returns the reason for a name that was stored or received from another Region. A name without a catalogue entry is an
  * error name.
  */
-export const reasonOf = (name: string): ProblemName => {
+export const toProblemName = (name: string): ProblemName => {
   const word = withoutRegion(name);
   return isProblemName(word) ? word : 'ReconcileFailed';
 };
 
-export const rowOf = ({ reason }: Pick<Obstacle, 'reason'>): Row => catalogue[reasonOf(reason)];
+export const getProblemDefinition = ({ reason }: Pick<FailoverBlocker, 'reason'>): ProblemDefinition =>
+  catalogue[toProblemName(reason)];
 
 /** Returns the heading of the problem's runbook section. */
-export const sectionOf = (name: string): string =>
-  reasonOf(name) === 'ReconcileFailed' ? anotherError : reasonOf(name);
+export const getRunbookHeading = (name: string): string =>
+  toProblemName(name) === 'ReconcileFailed' ? otherErrorSection : toProblemName(name);
 
-export const isBlocking = (problem: Pick<Obstacle, 'reason'>): boolean => rowOf(problem).blocks === true;
+export const isBlocking = (problem: Pick<FailoverBlocker, 'reason'>): boolean =>
+  getProblemDefinition(problem).blocks === true;
 
 /**
  * Whether this problem keeps a Region from copying the primary's parameter. The primary then reports `NotFollowing`.
  */
-export const keepsFromFollowing = ({ reason }: Pick<Obstacle, 'reason'>): boolean =>
-  causesOfNotFollowing.includes(reasonOf(reason));
+export const keepsFromFollowing = ({ reason }: Pick<FailoverBlocker, 'reason'>): boolean =>
+  causesOfNotFollowing.includes(toProblemName(reason));
 
 const causesOfNotFollowing: readonly ProblemName[] = [
   'AutomationOff',
@@ -78,32 +80,33 @@ const causesOfNotFollowing: readonly ProblemName[] = [
 ];
 
 /** Whether the problem affects the next failover or restore, rather than clients right now. */
-export const isDaily = (problem: Pick<Obstacle, 'reason'> & Pick<Problem, 'isDaily'>): boolean =>
-  problem.isDaily ?? !Object.hasOwn(differences, reasonOf(problem.reason));
+export const isDaily = (problem: Pick<FailoverBlocker, 'reason'> & Pick<Problem, 'isDaily'>): boolean =>
+  problem.isDaily ?? !Object.hasOwn(differences, toProblemName(problem.reason));
 
-export const wakes = (problem: Problem): boolean =>
-  problem.wakes ?? (!isDaily(problem) || isBlocking(problem) || rowOf(problem).wakes === true);
+export const opensIncident = (problem: Problem): boolean =>
+  problem.wakes ?? (!isDaily(problem) || isBlocking(problem) || getProblemDefinition(problem).wakes === true);
 
 /** Returns how long a problem must persist before it is paged. */
-export const delayOf = (problem: Problem): number =>
-  problem.isMuted || rowOf(problem).pagedBy === 'nobody'
+export const getPagingDelay = (problem: Problem): number =>
+  problem.isMuted || getProblemDefinition(problem).pagedBy === 'nobody'
     ? Number.POSITIVE_INFINITY
-    : (problem.afterMs ?? rowOf(problem).afterMs ?? 0);
+    : (problem.afterMs ?? getProblemDefinition(problem).afterMs ?? 0);
 
 /**
  * Converts a stored detail to advice. Most details are plain text, but the automation switch's detail quotes user
  * input, and two others may contain a command.
  */
-export const detailAsAdvice = ({ reason, detail }: Pick<Obstacle, 'reason' | 'detail'>): Advice => {
-  const name = reasonOf(reason);
+export const detailAsAdvice = ({ reason, detail }: Pick<FailoverBlocker, 'reason' | 'detail'>): Advice => {
+  const name = toProblemName(reason);
   if (name === 'SwitchForgotten') return quoted(detail);
   return name === 'NotRedundant' || name === 'StandbyDiffers' ? storedAdvice(detail) : detail;
 };
 
 /** Formats a problem for a dry run or `gdf ready`. */
-export const describeFinding = (problem: Obstacle): Advice => {
+export const describeFinding = (problem: FailoverBlocker): Advice => {
   const level = isBlocking(problem) ? 'Would block a failover' : 'Fix before the next failover';
   // A Region on a newer release may report problems that this release does not know.
-  const todo = reasonOf(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${rowOf(problem).todo}`;
+  const todo =
+    toProblemName(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${getProblemDefinition(problem).todo}`;
   return advice`${level}: ${problem.reason}: ${detailAsAdvice(problem)}${todo}`;
 };

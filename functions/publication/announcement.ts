@@ -2,7 +2,7 @@ import { type Epoch, highestCounter } from '../contract/epoch.ts';
 import { redisKeys } from '../contract/names.ts';
 import type { Announcement } from '../contract/touch.ts';
 import type { Problem } from '../problems/problem.ts';
-import { compareEpochs, epochAbove, formatEpoch, timeOfMove } from '../shared/epoch.ts';
+import { compareEpochs, epochAbove, epochTime, formatEpoch } from '../shared/epoch.ts';
 import { hourMs } from '../shared/time.ts';
 
 /**
@@ -26,13 +26,13 @@ export const nextAnnouncement = (
  * Whether an epoch is too far ahead to have come from a clock, so that cutovers will not outrank it. Clock skew between
  * Regions is far smaller.
  */
-export const isAheadOfClock = (epoch: Epoch, now: number): boolean => timeOfMove(epoch) > now + hourMs;
+export const isAheadOfClock = (epoch: Epoch, now: number): boolean => epochTime(epoch) > now + hourMs;
 
 /**
  * Reports a key that points to the primary with a fabricated epoch. Clients can write, but some may miss the next
  * cutover. Only an operator can fix this, because every client must forget the epoch.
  */
-export const falseEpochIn = (
+export const detectFalseEpoch = (
   { epoch }: Announcement,
   { published, now }: { readonly published: Epoch; readonly now: number },
 ): Problem | undefined => {
@@ -53,10 +53,10 @@ export const falseEpochIn = (
 };
 
 /** Returns the reason why the key does not point clients to the published primary. Undefined if it does. */
-export const whyUnannounced = ({ epoch, refusal }: Announcement, published: Epoch): string | undefined => {
+export const findAnnouncementProblem = ({ epoch, refusal }: Announcement, published: Epoch): string | undefined => {
   if (epoch?.region === published.region && compareEpochs(epoch, published) >= 0) return undefined;
   const order = epoch && compareEpochs(epoch, published) > 0 ? 'higher' : 'lower';
-  const holds = epoch ? `contains the ${order} epoch "${formatEpoch(epoch)}"` : 'contains no epoch';
-  const refused = refusal === undefined ? '' : ` (the cache responds with ${refusal})`;
-  return `the key ${redisKeys.primary} ${holds} instead of "${formatEpoch(published)}"${refused}`;
+  const contents = epoch ? `contains the ${order} epoch "${formatEpoch(epoch)}"` : 'contains no epoch';
+  const errorSuffix = refusal === undefined ? '' : ` (the cache responds with ${refusal})`;
+  return `the key ${redisKeys.primary} ${contents} instead of "${formatEpoch(published)}"${errorSuffix}`;
 };

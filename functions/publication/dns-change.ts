@@ -4,8 +4,8 @@ import type { RecordSet } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, parseEpoch, sameEpoch } from '../shared/epoch.ts';
 import { normalizeHost } from '../shared/host.ts';
+import { isConfirmed } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { isConfirmed } from '../state/own-region.ts';
 import { isHostOf } from '../state/published-parameter.ts';
 
 /** The change that the DNS record and its epoch record need. */
@@ -16,7 +16,7 @@ export type DnsChange =
   | { readonly kind: 'conflict'; readonly detail: string }
   | { readonly kind: 'change'; readonly remove: readonly RecordSet[]; readonly create: readonly RecordSet[] };
 
-interface Existing {
+interface ExistingRecords {
   readonly record: string;
   readonly ttl: number;
   /** All record sets with the DNS record's name, and all with the epoch record's name. */
@@ -31,16 +31,16 @@ interface Existing {
  * the new ones, including the epoch record. An existing record keeps its TTL unless that is too long, and is only
  * changed if it points to a member's endpoint. Pure.
  */
-export const dnsChange = (wanted: PublishedEndpoint, existing: Existing): DnsChange => {
+export const dnsChange = (wanted: PublishedEndpoint, existing: ExistingRecords): DnsChange => {
   const { record, sets, epochSets } = existing;
   const target = wanted.configuration ?? wanted.primary;
   if (target === undefined) return { kind: 'conflict', detail: 'the parameter does not contain an endpoint' };
-  const odd = whyForeign(existing);
-  if (odd) return { kind: 'conflict', detail: odd };
+  const conflict = findRecordConflict(existing);
+  if (conflict) return { kind: 'conflict', detail: conflict };
 
   const [cname] = sets;
   const [txt] = epochSets;
-  const published = txt && epochOf(txt);
+  const published = txt && parseEpochRecord(txt);
   if (published && compareEpochs(published, wanted.epoch) > 0)
     return { kind: 'superseded', detail: `the DNS record has the higher epoch ${formatEpoch(published)}` };
 
@@ -69,15 +69,16 @@ const maxTtl = 300;
 export const isTooLong = ({ ttl }: Pick<RecordSet, 'ttl'>): boolean => ttl > maxTtl;
 
 /** Parses the epoch in a TXT record set, if the record is ours. */
-const epochOf = ({ values }: RecordSet) => parseEpoch((values[0] ?? '').replace(/^"|"$/g, ''));
+const parseEpochRecord = ({ values }: RecordSet) => parseEpoch((values[0] ?? '').replace(/^"|"$/g, ''));
 
 const sameHost = (values: readonly string[], host: string): boolean =>
   values.length === 1 && values.map(normalizeHost).includes(normalizeHost(host));
 
 /** Returns the reason why the existing records must not be changed. Undefined if they may be changed. */
-const whyForeign = ({ record, sets, epochSets, endpoints }: Existing): string | undefined => {
-  const odd = [...sets, ...epochSets].find(({ routed }) => routed);
-  if (odd) return `${odd.name} is an alias, has another type or uses a routing policy: only simple records are changed`;
+const findRecordConflict = ({ record, sets, epochSets, endpoints }: ExistingRecords): string | undefined => {
+  const conflict = [...sets, ...epochSets].find(({ routed }) => routed);
+  if (conflict)
+    return `${conflict.name} is an alias, has another type or uses a routing policy: only simple records are changed`;
   if (sets.length > 1 || sets.some(({ type }) => type !== 'CNAME')) return `${record} is not a single simple CNAME`;
   if (epochSets.length > 1 || epochSets.some(({ type }) => type !== 'TXT'))
     return `${names.epochRecord(record)} is not a single simple TXT record`;

@@ -3,17 +3,17 @@ import type { DnsClients, DnsName } from '../contract/dns-clients.ts';
 import { parseCause } from '../contract/error-code.ts';
 import { names } from '../contract/names.ts';
 import type { RunState } from '../contract/run-state.ts';
-import type { Resolved } from '../contract/touch.ts';
+import type { DnsLookup } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { highestCredible } from '../state/edited-parameter.ts';
 import type { Observation } from '../state/observation.ts';
-import { targetOf } from '../state/published-parameter.ts';
+import { getTargetHost } from '../state/published-parameter.ts';
 
-type Configured = Pick<Datastore, 'dns'>;
+type WithDns = Pick<Datastore, 'dns'>;
 
 /** Lists the names that an observation resolves. */
-export const namesToResolve = ({ dns }: Configured): readonly string[] | undefined =>
+export const namesToResolve = ({ dns }: WithDns): readonly string[] | undefined =>
   dns === 'none'
     ? undefined
     : [dns.record, names.epochRecord(dns.record), ...(dns.takeover ? [dns.takeover.name] : [])];
@@ -22,17 +22,17 @@ export const namesToResolve = ({ dns }: Configured): readonly string[] | undefin
  * Returns the hosts that DNS clients resolve in this network. Undefined while the DNS record points all of them to the
  * published primary.
  */
-export const dnsClientsIn = (observation: Observation): DnsClients | undefined => {
+export const observeDnsClients = (observation: Observation): DnsClients | undefined => {
   // Pages recommend pointing clients to this endpoint.
   const published = highestCredible(observation);
   const resolved = valueIfAnswered(observation.touch)?.names ?? [];
-  return published && dnsClientsOf(observation.datastore, { resolved, endpoint: targetOf(published) });
+  return published && dnsClientsFromLookups(observation.datastore, { resolved, endpoint: getTargetHost(published) });
 };
 
 /** Like `observeDnsClients`, but from the given DNS lookups. `endpoint` is the published primary's endpoint. */
-export const dnsClientsOf = (
-  { dns }: Configured,
-  { resolved, endpoint }: { readonly resolved: readonly Resolved[]; readonly endpoint: string },
+export const dnsClientsFromLookups = (
+  { dns }: WithDns,
+  { resolved, endpoint }: { readonly resolved: readonly DnsLookup[]; readonly endpoint: string },
 ): DnsClients | undefined => {
   if (dns === 'none') return undefined;
   const lookUp = (name: string): DnsName | undefined => {
@@ -42,22 +42,22 @@ export const dnsClientsOf = (
     return { name, host, state: host === endpoint.toLowerCase() ? 'right' : 'elsewhere' };
   };
   const record = lookUp(dns.record);
-  const first = dns.takeover && lookUp(dns.takeover.name);
-  if (first?.host === dns.record)
-    return unlessUsual({ endpoint, record, takeover: record && { ...record, name: first.name } });
-  if (first?.host === undefined || first.host !== dns.takeover?.endpoint)
-    return unlessUsual({ endpoint, record, takeover: first });
-  return { endpoint, record, takeover: byFlag(first, first.state === 'right') };
+  const takeoverLookup = dns.takeover && lookUp(dns.takeover.name);
+  if (takeoverLookup?.host === dns.record)
+    return omitIfAllCorrect({ endpoint, record, takeover: record && { ...record, name: takeoverLookup.name } });
+  if (takeoverLookup?.host === undefined || takeoverLookup.host !== dns.takeover?.endpoint)
+    return omitIfAllCorrect({ endpoint, record, takeover: takeoverLookup });
+  return { endpoint, record, takeover: markFlagged(takeoverLookup, takeoverLookup.state === 'right') };
 };
 
 /** Returns the hosts that DNS clients resolve after a run has published this Region. */
-export const dnsClientsAfter = (
+export const dnsClientsAfterRun = (
   { publication, promotion, assessment }: Pick<RunState, 'publication' | 'promotion' | 'assessment'>,
-  { dns }: Configured,
+  { dns }: WithDns,
 ): DnsClients | undefined => {
   const [parameters, change] = publication ?? [];
   if (dns === 'none' || !parameters || !change || !('record' in parameters)) return undefined;
-  const endpoint = targetOf(parameters.record);
+  const endpoint = getTargetHost(parameters.record);
   const { dns: before, roles, here } = assessment?.evidence ?? {};
   // After a failback, a DNS record that never followed the failover is correct again.
   const wasRight = before?.record
@@ -65,40 +65,40 @@ export const dnsClientsAfter = (
     : promotion?.outcome === 'already-primary' && roles !== undefined && roles.expected === here;
   const isChanged = !('failed' in change);
   const record: DnsName = { name: dns.record, state: wasRight ? 'right' : isChanged ? 'following' : 'elsewhere' };
-  if (!dns.takeover) return unlessUsual({ endpoint, record });
+  if (!dns.takeover) return omitIfAllCorrect({ endpoint, record });
   if (before?.takeover?.isFlagSeen)
-    return { endpoint, record, takeover: byFlag(before.takeover, before.takeover.host === endpoint) };
+    return { endpoint, record, takeover: markFlagged(before.takeover, before.takeover.host === endpoint) };
   if (before?.takeover?.state === 'unresolved' && before.record?.state !== 'unresolved')
     return { endpoint, record, takeover: before.takeover };
   const isFlagRaised = 'failed' in change && parseCause(change.failed).code === 'FlagRaised';
   const takeover = { ...record, name: dns.takeover.name };
-  return unlessUsual({ endpoint, record, takeover: isFlagRaised ? following(takeover) : takeover });
+  return omitIfAllCorrect({ endpoint, record, takeover: isFlagRaised ? markFollowing(takeover) : takeover });
 };
 
 /**
  * Updates the DNS clients after a `Reconcile` pass has changed the DNS record, or has just raised or deleted the flag.
  */
-export const dnsClientsFollowing = (
+export const dnsClientsAfterPass = (
   { endpoint, record, takeover }: DnsClients,
   done: { readonly isRecordChanged: boolean; readonly flag: 'raised' | 'removed' | undefined },
 ): DnsClients => {
-  const after = record && done.isRecordChanged ? following(record) : record;
+  const after = record && done.isRecordChanged ? markFollowing(record) : record;
   const isThroughRecord = takeover?.isFlagSeen ? done.flag === 'removed' : takeover?.host === record?.host;
   const follows = done.flag === 'raised' || (isThroughRecord && after !== undefined && !isStranded(after));
-  return { endpoint, record: after, takeover: takeover && follows ? following(takeover) : takeover };
+  return { endpoint, record: after, takeover: takeover && follows ? markFollowing(takeover) : takeover };
 };
 
 /** Whether the clients that use a name do not reach the primary, and no fix has just been applied. */
 export const isStranded = (name: DnsName | undefined): boolean =>
   name !== undefined && name.state !== 'right' && name.state !== 'following';
 
-const following = (name: DnsName): DnsName => (name.state === 'right' ? name : { ...name, state: 'following' });
+const markFollowing = (name: DnsName): DnsName => (name.state === 'right' ? name : { ...name, state: 'following' });
 
-const byFlag = (name: DnsName, isRight: boolean): DnsName => ({
+const markFlagged = (name: DnsName, isRight: boolean): DnsName => ({
   ...name,
   state: isRight ? 'right' : 'flagged',
   isFlagSeen: true,
 });
 
-const unlessUsual = (clients: DnsClients): DnsClients | undefined =>
+const omitIfAllCorrect = (clients: DnsClients): DnsClients | undefined =>
   [clients.record, clients.takeover].some((name) => name && name.state !== 'right') ? clients : undefined;

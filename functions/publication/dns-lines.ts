@@ -2,7 +2,7 @@ import type { DnsClients, DnsName } from '../contract/dns-clients.ts';
 import { isStranded } from './dns-clients.ts';
 
 /** Whether any DNS clients do not reach the primary. */
-export const areAnyStranded = (dns: DnsClients | undefined): dns is DnsClients => namesOf(dns).some(isStranded);
+export const areAnyStranded = (dns: DnsClients | undefined): dns is DnsClients => listNames(dns).some(isStranded);
 
 /** Returns the task for DNS clients that do not reach the primary. Undefined if there are none. */
 export const dnsTodo = (dns: DnsClients | undefined): string | undefined =>
@@ -15,9 +15,9 @@ export const strandedTodo = (dns: DnsClients): string => {
     return 'Wait three minutes: Reconcile will delete the takeover flag. If it cannot, the next page will include the command.';
   if (record && takeover && !isStranded(takeover))
     return `If any client still uses ${record.name}, point it to ${takeover.name}.`;
-  const stranded = namesOf(dns).filter(isStranded);
+  const stranded = listNames(dns).filter(isStranded);
   return `Point the clients that use ${stranded.map(({ name }) => name).join(' and ')} to ${endpoint} if they cannot wait for DNS.`;
 };
 
-const namesOf = (dns: DnsClients | undefined): readonly DnsName[] =>
+const listNames = (dns: DnsClients | undefined): readonly DnsName[] =>
   [dns?.takeover, dns?.record].flatMap((name) => name ?? []);

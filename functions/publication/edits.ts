@@ -1,13 +1,13 @@
 import { hasServices } from '../contract/ecs-services.ts';
-import type { Standing } from '../contract/journal.ts';
+import type { ActiveAlert } from '../contract/journal.ts';
 import { addressMembers, hostMembers, names, plainMembers } from '../contract/names.ts';
-import type { Copying } from '../contract/plain-parameters.ts';
+import type { PlainParameterSettings } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Parameter } from '../ports.ts';
-import { nameOf, type Problem } from '../problems/problem.ts';
+import { getAlertName, type Problem } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { groupIdOf } from '../shared/host.ts';
-import { timeOf } from '../shared/time.ts';
+import { clusterIdFromHost } from '../shared/host.ts';
+import { formatTime } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { isEncrypted, isGarbled, refutedValue } from '../state/published-parameter.ts';
 
@@ -28,10 +28,13 @@ export interface Edits {
  */
 export const editProblems = (
   { endpoint, plain }: Edits,
-  { cache, standing = [] }: { readonly cache: Copying; readonly standing: readonly Standing[] | undefined },
+  {
+    cache,
+    standing = [],
+  }: { readonly cache: PlainParameterSettings; readonly standing: readonly ActiveAlert[] | undefined },
 ): readonly Problem[] => {
   const problem = (kind: Omit<Problem, 'detail'>, found: string | undefined): Problem[] => {
-    const detail = found ?? standing.find(({ reason, pagedAt }) => reason === nameOf(kind) && !pagedAt)?.detail;
+    const detail = found ?? standing.find(({ reason, pagedAt }) => reason === getAlertName(kind) && !pagedAt)?.detail;
     return detail === undefined ? [] : [{ ...kind, detail }];
   };
   return [
@@ -42,16 +45,16 @@ export const editProblems = (
 };
 
 /** Describes this Region's endpoint parameter if it is garbled or refuted, or if `isWrong` is true for its value. */
-export const endpointEdit = (
+export const describeEndpointEdit = (
   name: string,
-  own: PublishedResult | undefined,
+  localResult: PublishedResult | undefined,
   isWrong: (parameter: PublishedEndpoint) => boolean,
 ): string | undefined => {
-  const read = valueIfAnswered(own);
-  const parameter = read && isWrong(read) ? read : refutedValue(own);
+  const read = valueIfAnswered(localResult);
+  const parameter = read && isWrong(read) ? read : refutedValue(localResult);
   // A client that does not validate the JSON may still find a host in it.
   if (!parameter)
-    return isGarbled(own) && !isEncrypted(own)
+    return isGarbled(localResult) && !isEncrypted(localResult)
       ? `${names.endpointParameter(name)} was set to an invalid value`
       : undefined;
   const { primary, reader, configuration, port, primaryRegion, separated } = parameter;
@@ -67,8 +70,8 @@ export const endpointEdit = (
  */
 export const hasForeignHost = (parameter: PublishedEndpoint, known: string | undefined): boolean =>
   known !== undefined &&
-  groupIdOf(known) !== undefined &&
-  hostMembers.flatMap((member) => parameter[member] ?? []).some((host) => groupIdOf(host) === undefined);
+  clusterIdFromHost(known) !== undefined &&
+  hostMembers.flatMap((member) => parameter[member] ?? []).some((host) => clusterIdFromHost(host) === undefined);
 
 /** A plain parameter that differs from the endpoint parameter. `found` is absent if it does not exist. */
 export interface DifferingCopy {
@@ -81,14 +84,14 @@ export interface DifferingCopy {
  * parameter. A differing parameter that is older has therefore simply not been updated yet, whereas a newer one was
  * written by someone else.
  */
-export const plainEdit = (
+export const describePlainEdits = (
   copies: readonly DifferingCopy[],
   { datastore, publishedAt }: { readonly datastore: string; readonly publishedAt: Date | undefined },
 ): string | undefined => {
   const addresses = [...plainMembers, ...addressMembers].map((member) => names.plainParameter(datastore, member));
   const edits = copies.flatMap(({ name, found: { value = '', changedAt, isEncrypted: isSecure } = {} }) =>
     addresses.includes(name) && !isSecure && changedAt && publishedAt && changedAt > publishedAt
-      ? `${name} was set to ${isPrintable(value) ? value : 'another value'} at ${timeOf(changedAt.getTime())}`
+      ? `${name} was set to ${isPrintable(value) ? value : 'another value'} at ${formatTime(changedAt.getTime())}`
       : [],
   );
   return edits.join('; ') || undefined;

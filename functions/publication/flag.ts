@@ -1,16 +1,16 @@
 import { type Advice, aws } from '../contract/advice.ts';
 import type { Takeover } from '../contract/cache-access.ts';
-import { type Deployment, namesIn } from '../contract/deployment.ts';
+import { type Deployment, deploymentNames } from '../contract/deployment.ts';
 import type { DnsClients } from '../contract/dns-clients.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { takeoverOf } from '../contract/takeover.ts';
+import { getTakeover } from '../contract/takeover.ts';
 import type { Problem } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, sameEpoch } from '../shared/epoch.ts';
 import { minuteMs } from '../shared/time.ts';
+import { acceptsWrites, isConfirmed } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { isConfirmed, takesWrites } from '../state/own-region.ts';
-import { hostsOf, publishedHere } from '../state/published-parameter.ts';
+import { endpointHosts, publishedHere } from '../state/published-parameter.ts';
 import { dnsDiffers } from './dns-change.ts';
 import { isStranded } from './dns-clients.ts';
 
@@ -44,7 +44,8 @@ export const needsFlag = ({ observation, accepted, hasChangeFailed }: FlagInput)
   const { here, recordEpoch, incident, readAt } = observation;
   if (recordEpoch.outcome !== 'answered' || accepted === undefined) return false;
   if (accepted === 'published') return hasChangeFailed;
-  if (accepted.primaryRegion !== here || !isConfirmed(observation, accepted) || !takesWrites(observation)) return false;
+  if (accepted.primaryRegion !== here || !isConfirmed(observation, accepted) || !acceptsWrites(observation))
+    return false;
   // If there is no epoch record, the DNS record may be correct but in a zone that this network does not resolve.
   if (recordEpoch.value === undefined) return hasChangeFailed;
   if (compareEpochs(recordEpoch.value, accepted.epoch) >= 0) return false;
@@ -58,11 +59,11 @@ export const isFlagObsolete = ({ observation, accepted }: FlagInput, writtenAt: 
   // A flag that was raised after the observation began is based on newer information than this pass has.
   if (accepted === 'published' || writtenAt.getTime() >= readFrom) return false;
   if (accepted && accepted.primaryRegion !== here) return true;
-  const own = accepted ?? publishedHere(observation);
+  const localParameter = accepted ?? publishedHere(observation);
   const recordEpoch = valueIfAnswered(observation.recordEpoch);
-  if (own?.primaryRegion !== here || recordEpoch === undefined) return false;
-  if (compareEpochs(recordEpoch, own.epoch) > 0) return true;
-  const hasFollowed = sameEpoch(recordEpoch, own.epoch) && !dnsDiffers(observation, own);
+  if (localParameter?.primaryRegion !== here || recordEpoch === undefined) return false;
+  if (compareEpochs(recordEpoch, localParameter.epoch) > 0) return true;
+  const hasFollowed = sameEpoch(recordEpoch, localParameter.epoch) && !dnsDiffers(observation, localParameter);
   return hasFollowed && readFrom - writtenAt.getTime() >= oldRecordCachedMs;
 };
 
@@ -70,11 +71,11 @@ export const isFlagObsolete = ({ observation, accepted }: FlagInput, writtenAt: 
  * Returns the reason why the flag would point clients to the wrong host. Undefined if `endpoint` matches what
  * ElastiCache reports.
  */
-export const wrongEndpoint = (
+export const checkTakeoverEndpoint = (
   { endpoint }: Takeover,
   reported: Pick<PublishedEndpoint, 'primary' | 'configuration'>,
 ): string | undefined => {
-  const host = hostsOf(reported).at(-1)?.toLowerCase();
+  const host = endpointHosts(reported).at(-1)?.toLowerCase();
   return host === endpoint
     ? undefined
     : `dns.takeover.endpoint is ${endpoint}, but ElastiCache reports ${host ?? 'no endpoint'}`;
@@ -109,27 +110,27 @@ export const flagDifference = (
   { deployment, dns, flag }: FlagPass,
 ): Problem | undefined => {
   const { here, name: datastore } = observation;
-  const refuge = takeoverOf(observation.datastore)?.region;
-  if (refuge === undefined || typeof accepted !== 'object' || accepted.primaryRegion !== here) return undefined;
-  const at = { bucket: namesIn(deployment).flagBucket(refuge), region: refuge, datastore };
+  const takeoverRegion = getTakeover(observation.datastore)?.region;
+  if (takeoverRegion === undefined || typeof accepted !== 'object' || accepted.primaryRegion !== here) return undefined;
+  const at = { bucket: deploymentNames(deployment).flagBucket(takeoverRegion), region: takeoverRegion, datastore };
   const remove = [{ why: 'To delete the flag', command: flagCommand('delete', at) }];
   if (flag.kind === 'not-removed') return { reason: 'FlagNotDeleted', detail: flag.why, commands: remove };
   if (!dns?.takeover || !isStranded(dns.takeover)) return undefined;
 
   const { name, host, state } = dns.takeover;
-  const found = (cause: string): Problem => ({
+  const buildProblem = (cause: string): Problem => ({
     reason: 'NameLeadsElsewhere',
     detail: `${name} should point to ${dns.endpoint}: ${cause}`,
   });
-  if (state === 'flagged') return { ...found(`the flag points it to ${refuge}`), commands: remove };
-  if (flag.kind === 'renewed') return found('the flag is raised, but Route 53 is not acting on it');
+  if (state === 'flagged') return { ...buildProblem(`the flag points it to ${takeoverRegion}`), commands: remove };
+  if (flag.kind === 'renewed') return buildProblem('the flag is raised, but Route 53 is not acting on it');
   if (flag.kind === 'not-raised')
     return {
-      ...found(`the flag could not be raised: ${flag.why}`),
+      ...buildProblem(`the flag could not be raised: ${flag.why}`),
       commands: [{ why: 'To raise the flag', command: flagCommand('put', at) }],
     };
   if (!dns.record || host === dns.record.host) return undefined;
   return host === undefined
-    ? { ...found(`it does not exist in ${here}`), afterMs: deployedWithinMs }
-    : found(`it points to ${host}`);
+    ? { ...buildProblem(`it does not exist in ${here}`), afterMs: deployedWithinMs }
+    : buildProblem(`it points to ${host}`);
 };

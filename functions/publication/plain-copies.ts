@@ -1,14 +1,14 @@
 import type { WithClusters } from '../contract/backup-clusters.ts';
 import { addressMembers, names, type PlainMember } from '../contract/names.ts';
-import { type Copying, copiedMembers } from '../contract/plain-parameters.ts';
+import { copiedMembers, type PlainParameterSettings } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { clusterNamedBy } from '../state/named-cluster.ts';
-import { targetOf } from '../state/published-parameter.ts';
+import { getPublishedCluster } from '../state/named-cluster.ts';
+import { getTargetHost } from '../state/published-parameter.ts';
 
 /** The plain parameters, for clients that cannot parse JSON. */
 
-export interface Copied {
-  readonly datastore: Copying & WithClusters;
+export interface CopySource {
+  readonly datastore: PlainParameterSettings & WithClusters;
   readonly parameter: PublishedEndpoint;
 }
 
@@ -30,28 +30,30 @@ export interface Copies {
 }
 
 /** Lists a publication's plain parameters, except `url` and `address`. */
-export const copiesOf = (copied: Copied): Copy[] => copiesWhere(copied, (member) => !isAddress(member));
+export const listPlainCopies = (source: CopySource): Copy[] => filterCopies(source, (member) => !isAddress(member));
 
 /**
  * Lists `url` and `address`. A publication from 0.5.0 does not have them, and a user may have a SecureString with
  * either name, so they are written before the others and nothing waits for them.
  */
-export const addressCopiesOf = (copied: Copied): Copy[] => copiesWhere(copied, isAddress);
+export const listAddressCopies = (source: CopySource): Copy[] => filterCopies(source, isAddress);
 
 const isAddress = (member: PlainMember): boolean => addressMembers.some((each) => each === member);
 
-const copiesWhere = ({ datastore, parameter }: Copied, isWanted: (member: PlainMember) => boolean): Copy[] =>
+const filterCopies = ({ datastore, parameter }: CopySource, isWanted: (member: PlainMember) => boolean): Copy[] =>
   copiedMembers(datastore).flatMap((member) => {
-    const value = isWanted(member) ? valueOfMember(member, { datastore, parameter }) : undefined;
+    const value = isWanted(member) ? memberValue(member, { datastore, parameter }) : undefined;
     return value === undefined ? [] : { name: names.plainParameter(parameter.datastore, member), value: String(value) };
   });
 
-const valueOfMember = (member: PlainMember, { datastore, parameter }: Copied): string | number | undefined => {
-  const address = `${targetOf(parameter)}:${parameter.port}`;
+const memberValue = (member: PlainMember, { datastore, parameter }: CopySource): string | number | undefined => {
+  const address = `${getTargetHost(parameter)}:${parameter.port}`;
   if (member === 'address') return address;
   if (member === 'url') return `${parameter.tls ? 'rediss' : 'redis'}://${address}`;
   if (member === 'region') return parameter.primaryRegion;
   if (member !== 'cluster-id') return parameter[member];
   // A Region that was deployed more recently may know about an additional member.
-  return parameter.primaryRegion in datastore.replicationGroups ? clusterNamedBy(datastore, parameter).id : undefined;
+  return parameter.primaryRegion in datastore.replicationGroups
+    ? getPublishedCluster(datastore, parameter).id
+    : undefined;
 };

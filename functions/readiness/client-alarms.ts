@@ -7,7 +7,7 @@ import type { AlarmView } from '../views.ts';
  * Undefined if it could, or if its Region did not respond. `mayLackData` means that clients may not have sent their
  * first data points yet.
  */
-export const whyUnusable = (
+export const findClientAlarmProblem = (
   { alarm, children }: ClientAlarm,
   { name, mayLackData }: { readonly name: string; readonly mayLackData: boolean },
 ): string | undefined => {

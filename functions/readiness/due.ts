@@ -1,10 +1,10 @@
 import type { ReconcileMemory } from '../contract/journal.ts';
-import { rowOf } from '../problems/problem.ts';
-import { timeOfMove } from '../shared/epoch.ts';
+import { getProblemDefinition } from '../problems/problem.ts';
+import { epochTime } from '../shared/epoch.ts';
 import { hourMs, minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { publishedHere } from '../state/published-parameter.ts';
-import { doAllAnswer } from '../state/roles.ts';
+import { areAllResponding } from '../state/roles.ts';
 
 /** The Route 53 control plane allows only five calls per second per account, so the checks run infrequently. */
 const checkEveryMs = hourMs;
@@ -22,15 +22,15 @@ export const checksDue = (
   if (checkedAheadAt === undefined) return 'all';
   const [checkedAt, movedAt, { readAt }] = [Date.parse(checkedAheadAt), lastMoveAt(observation), observation];
   const settledAt = movedAt + checkSoonMs;
-  if (readAt < settledAt) return checkedAt < movedAt && doAllAnswer(observation) ? 'allButDns' : 'cheap';
-  const isObstructed = obstacles.some((obstacle) => rowOf(obstacle).pagedBy !== 'nobody');
-  return checkedAt < settledAt || readAt - checkedAt >= (isObstructed ? checkSoonMs : checkEveryMs) ? 'all' : 'cheap';
+  if (readAt < settledAt) return checkedAt < movedAt && areAllResponding(observation) ? 'allButDns' : 'cheap';
+  const hasBlockers = obstacles.some((obstacle) => getProblemDefinition(obstacle).pagedBy !== 'nobody');
+  return checkedAt < settledAt || readAt - checkedAt >= (hasBlockers ? checkSoonMs : checkEveryMs) ? 'all' : 'cheap';
 };
 
 /** Only the promoted Region has the intent. The others derive the time from the epoch, unless that is in the future. */
 const lastMoveAt = (observation: Observation): number => {
   const { incident, readAt } = observation;
   const epoch = publishedHere(observation)?.epoch;
-  const times = [Date.parse(incident.intent?.publishedAt ?? ''), epoch ? timeOfMove(epoch) : 0];
+  const times = [Date.parse(incident.intent?.publishedAt ?? ''), epoch ? epochTime(epoch) : 0];
   return Math.max(0, ...times.filter((at) => at <= readAt));
 };

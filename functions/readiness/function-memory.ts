@@ -1,4 +1,4 @@
-import { defaultMemory, wholeCore } from '../contract/cache-access.ts';
+import { defaultMemory, fullCoreMemoryMb } from '../contract/cache-access.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 
@@ -9,19 +9,20 @@ const shardsByDefault = 90;
  * Returns the `functionMemory` setting that a cache with this many shards needs, or undefined if the default is enough.
  */
 export const functionMemoryFor = (shards: number): number | undefined =>
-  shards > shardsByDefault ? wholeCore : undefined;
+  shards > shardsByDefault ? fullCoreMemoryMb : undefined;
 
-interface Configured {
+interface MemorySettings {
   readonly access: { readonly tls: boolean };
   readonly functionMemory?: number | undefined;
 }
 
 /** The memory of a cache's functions, in MB. */
-export const memoryInForce = (cache: Configured): number => cache.functionMemory ?? defaultMemory(cache.access);
+export const getEffectiveMemory = (cache: MemorySettings): number =>
+  cache.functionMemory ?? defaultMemory(cache.access);
 
 /** Whether the functions have too little CPU for this many shards. Lambda allocates CPU in proportion to memory. */
-export const lacksMemory = (cache: Configured, shards: number): boolean =>
-  memoryInForce(cache) < Math.min(wholeCore, (defaultMemory(cache.access) * shards) / shardsByDefault);
+export const lacksMemory = (cache: MemorySettings, shards: number): boolean =>
+  getEffectiveMemory(cache) < Math.min(fullCoreMemoryMb, (defaultMemory(cache.access) * shards) / shardsByDefault);
 
 /**
  * Whether `TouchCache` was too slow in this observation, in which case there may be no evidence that clients can write.

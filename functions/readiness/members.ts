@@ -21,21 +21,22 @@ export const differencesBetween = (
 ): readonly string[] => {
   const [there, here] = [primary.region, standby.region];
   const missing = primary.users.filter((user) => !standby.users.includes(user));
-  const isLoginSame = loginOf(primary) === loginOf(standby);
+  const isSameAuthentication = describeAuthentication(primary) === describeAuthentication(standby);
   return [
     // The parameter includes the port, so only DNS clients are affected.
     dns !== 'none' &&
       primary.port !== standby.port &&
       `${here} uses port ${standby.port} but ${there} uses port ${primary.port}, and a DNS record cannot specify a port`,
     primary.isTlsOptional && !standby.isTlsOptional && `${there} accepts clients without TLS, but ${here} does not`,
-    !isLoginSame && `${there} has ${loginOf(primary)}, but ${here} has ${loginOf(standby)}`,
-    isLoginSame &&
+    !isSameAuthentication &&
+      `${there} has ${describeAuthentication(primary)}, but ${here} has ${describeAuthentication(standby)}`,
+    isSameAuthentication &&
       missing.length > 0 &&
       `the user group in ${here} is missing these users from ${there}: ${missing.join(', ')}`,
   ].filter((difference) => typeof difference === 'string');
 };
 
-const loginOf = ({ userGroups, hasAuthToken }: MemberView): string => {
+const describeAuthentication = ({ userGroups, hasAuthToken }: MemberView): string => {
   if (userGroups) return 'a user group';
   return hasAuthToken ? 'an AUTH token' : 'no authentication';
 };
@@ -50,10 +51,10 @@ export const tooFewReplicas = (
   { group: { name, values }, members }: { readonly group: ParameterGroup; readonly members: number },
 ): string | undefined => {
   // A maximum lag of 0 disables the rule.
-  const demanded = values.get('min-replicas-max-lag') === '0' ? 0 : Number(values.get(minReplicas) ?? 0);
-  const own = Math.min(...shards.map(({ nodes = Number.POSITIVE_INFINITY }) => nodes - 1));
-  const left = own + members - 2;
-  if (left >= demanded) return undefined;
-  const lower = awsText(lowerMinReplicas({ region, group: name, to: left }));
-  return `${minReplicas} is ${demanded}, but losing another Region would leave a shard in ${region} with only ${left} of those replicas, so it would reject every write. Add replicas, or run \`${lower}\``;
+  const required = values.get('min-replicas-max-lag') === '0' ? 0 : Number(values.get(minReplicas) ?? 0);
+  const localReplicas = Math.min(...shards.map(({ nodes = Number.POSITIVE_INFINITY }) => nodes - 1));
+  const remaining = localReplicas + members - 2;
+  if (remaining >= required) return undefined;
+  const lower = awsText(lowerMinReplicas({ region, group: name, to: remaining }));
+  return `${minReplicas} is ${required}, but losing another Region would leave a shard in ${region} with only ${remaining} of those replicas, so it would reject every write. Add replicas, or run \`${lower}\``;
 };

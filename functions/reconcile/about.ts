@@ -1,16 +1,16 @@
-import type { About } from '../contract/between-regions.ts';
+import type { RegionInfo } from '../contract/between-regions.ts';
 import type { ReconcileMemory } from '../contract/journal.ts';
 import type { Settings } from '../contract/settings.ts';
-import { lastingInability } from '../decision/candidate.ts';
-import { isCheckOverdue, obstaclesIn } from '../problems/memory.ts';
-import { dateOf } from '../shared/time.ts';
-import { datastoresIn } from '../state/observation.ts';
+import { persistentIneligibility } from '../decision/candidate.ts';
+import { isCheckOverdue, listFailoverBlockers } from '../problems/memory.ts';
+import { formatDateTime } from '../shared/time.ts';
+import { listDatastoresInRegion } from '../state/observation.ts';
 
 /** Requires every member of `About`, so that renaming one on only one side is a compile error. */
-type Answer = { readonly [Member in keyof Required<About>]: About[Member] };
+type AboutResponse = { readonly [Member in keyof Required<RegionInfo>]: RegionInfo[Member] };
 
 /** The journal data for the requested datastore, if the request specifies one. */
-interface Stored extends Pick<About, 'gameDayPause'> {
+interface StoredState extends Pick<RegionInfo, 'gameDayPause'> {
   readonly memory: ReconcileMemory | undefined;
   readonly now: number;
 }
@@ -18,15 +18,15 @@ interface Stored extends Pick<About, 'gameDayPause'> {
 /** Builds the status that this Region reports to another Region. */
 export const aboutThisRegion = (
   { config, region, deployment = 'unknown' }: Pick<Settings, 'config' | 'region' | 'deployment'>,
-  { memory, gameDayPause, now }: Stored,
-): Answer => {
-  const obstacles = obstaclesIn(memory);
+  { memory, gameDayPause, now }: StoredState,
+): AboutResponse => {
+  const obstacles = listFailoverBlockers(memory);
   // `Probe` may have stopped too, in which case this Region cannot page. The primary Region pages instead.
   if (memory?.checkedAheadAt && isCheckOverdue(memory.checkedAheadAt, now)) {
-    const detail = `Reconcile in ${region} has not run its checks since ${dateOf(memory.checkedAheadAt)}`;
+    const detail = `Reconcile in ${region} has not run its checks since ${formatDateTime(memory.checkedAheadAt)}`;
     obstacles.push({ reason: 'StandbySilent', detail });
   }
-  const announces = datastoresIn(config, region).flatMap(([name, { announcePrimary }]) =>
+  const announces = listDatastoresInRegion(config, region).flatMap(([name, { announcePrimary }]) =>
     announcePrimary ? name : [],
   );
   return {
@@ -34,7 +34,7 @@ export const aboutThisRegion = (
     datesMoves: true,
     announces: announces.length > 0 ? announces : undefined,
     obstacles: obstacles.length > 0 ? obstacles : undefined,
-    inability: lastingInability(memory, { region, now }),
+    inability: persistentIneligibility(memory, { region, now }),
     gameDayPause,
   };
 };

@@ -3,11 +3,11 @@ import type { ReconcileMemory } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
-import type { Assessed } from '../health/assessed.ts';
+import type { PassAssessment } from '../health/assess-observation.ts';
 import type { OwnerState } from '../state/claim.ts';
+import { describeWriteFailure } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { noWrites } from '../state/own-region.ts';
-import type { Previous } from '../state/published-parameter.ts';
+import type { PreviousPublication } from '../state/published-parameter.ts';
 
 /** The action that `Reconcile` takes on one datastore's published endpoint in this Region. */
 export type ReconcileAction =
@@ -23,7 +23,7 @@ export type ReconcileAction =
    * Publish this Region with a new epoch, because it was promoted manually, its journal was lost (see `recovered`), or
    * an edit replaced `previous`.
    */
-  | { readonly kind: 'adopt'; readonly recovered?: string; readonly previous?: Previous }
+  | { readonly kind: 'adopt'; readonly recovered?: string; readonly previous?: PreviousPublication }
   /** Publish this Region for the first time. */
   | { readonly kind: 'first' }
   /** Copy another Region's parameter that has a higher epoch and is confirmed by that Region's API. */
@@ -61,7 +61,7 @@ export type HoldReason =
 /** The facts that determine the action. */
 export interface PlanInput {
   readonly observation: Observation;
-  readonly assessed: Assessed;
+  readonly assessed: PassAssessment;
   /** The state of the claim's owner, if there is a claim. */
   readonly owner: OwnerState;
   /** The state of the intent's owner, if there is an intent. */
@@ -76,4 +76,5 @@ export const hold = (reason: HoldReason, detail: string, byRun?: Hold['byRun']):
   ...(byRun && { byRun }),
 });
 
-export const holdForWrites = (observation: Observation): Hold => hold('TakesNoWrites', noWrites(observation));
+export const holdForWrites = (observation: Observation): Hold =>
+  hold('TakesNoWrites', describeWriteFailure(observation));

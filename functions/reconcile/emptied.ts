@@ -1,17 +1,17 @@
-import { datastoreBehind } from '../contract/backup-clusters.ts';
+import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
 import type { ProbeMemory } from '../contract/journal.ts';
 import type { Loss } from '../contract/lineage.ts';
 import type { Settings } from '../contract/settings.ts';
-import type { Backups } from '../paging/pages/outage.ts';
+import type { AffectedBackups } from '../paging/pages/outage.ts';
 import { sameEpoch } from '../shared/epoch.ts';
 import { dayMs, minuteMs } from '../shared/time.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
-import type { Observed } from './pass.ts';
+import type { ObservedPass } from './pass.ts';
 
 /** `Probe` may record the same loss up to this long after `Reconcile` detected it. */
 const sameLossMs = 2 * minuteMs;
 
-interface Emptied {
+interface EmptiedShards {
   /** When `Probe` last detected the loss, as Unix time in milliseconds. */
   readonly at: number;
   readonly shards: readonly string[];
@@ -25,15 +25,15 @@ interface Emptied {
  * Returns the local shards that lost their keys and that `Reconcile` has not handled yet. A restart takes priority over
  * a flush.
  */
-export const newlyEmptied = ({
+export const findEmptiedShards = ({
   observation: { probe, readAt },
   memory,
-}: Pick<Observed, 'observation' | 'memory'>): Emptied | undefined => {
-  const knownUntil = Math.max(readAt - dayMs, (memory?.emptiedNotedAt ?? 0) + sameLossMs);
-  const newsBy = (time: 'emptiedAt' | 'flushedAt') =>
-    (probe?.shards ?? []).flatMap(({ shard, [time]: at = 0 }) => (at > knownUntil ? { shard, at } : []));
-  const isFlush = newsBy('emptiedAt').length === 0;
-  const shards = newsBy(isFlush ? 'flushedAt' : 'emptiedAt');
+}: Pick<ObservedPass, 'observation' | 'memory'>): EmptiedShards | undefined => {
+  const handledUntil = Math.max(readAt - dayMs, (memory?.emptiedNotedAt ?? 0) + sameLossMs);
+  const listNewLosses = (time: 'emptiedAt' | 'flushedAt') =>
+    (probe?.shards ?? []).flatMap(({ shard, [time]: at = 0 }) => (at > handledUntil ? { shard, at } : []));
+  const isFlush = listNewLosses('emptiedAt').length === 0;
+  const shards = listNewLosses(isFlush ? 'flushedAt' : 'emptiedAt');
   if (shards.length === 0) return undefined;
   const at = Math.max(...shards.map(({ at }) => at));
   // A flush page does not open an incident, so it must not suppress the page for a subsequent restart.
@@ -41,10 +41,10 @@ export const newlyEmptied = ({
 };
 
 /** One check writes a new heartbeat, and only the next check detects that its counter has been reset. */
-const unseenMs = 2 * minuteMs;
+const detectionDelayMs = 2 * minuteMs;
 
-export const lossOf = ({ at, isFlush }: Pick<Emptied, 'at' | 'isFlush'>): Loss => ({
-  since: new Date(at - unseenMs).toISOString(),
+export const toKeyLoss = ({ at, isFlush }: Pick<EmptiedShards, 'at' | 'isFlush'>): Loss => ({
+  since: new Date(at - detectionDelayMs).toISOString(),
   at: new Date(at).toISOString(),
   isFlush,
 });
@@ -58,7 +58,7 @@ export const freshLosses = (probe: ProbeMemory | undefined): readonly Loss[] =>
           { at: flushedAt, isFlush: true },
         ])
         .filter(({ at }) => probe.lookedAt - at <= sameLossMs)
-        .map(lossOf)
+        .map(toKeyLoss)
     : [];
 
 /**
@@ -66,19 +66,19 @@ export const freshLosses = (probe: ProbeMemory | undefined): readonly Loss[] =>
  * next backup. Undefined if it has only just become a secondary: an old primary that came back empty has not lost any
  * client data.
  */
-export const copiedLoss = (
-  { observation, memory }: Pick<Observed, 'observation' | 'memory'>,
-  { at }: Pick<Emptied, 'at'>,
+export const getReplicatedLoss = (
+  { observation, memory }: Pick<ObservedPass, 'observation' | 'memory'>,
+  { at }: Pick<EmptiedShards, 'at'>,
 ): Loss | undefined =>
   memory?.secondaryAtEpoch && sameEpoch(memory.secondaryAtEpoch, highestReadEpoch(observation))
-    ? lossOf({ at, isFlush: observation.probe?.shards.some(({ flushedAt }) => flushedAt === at) === true })
+    ? toKeyLoss({ at, isFlush: observation.probe?.shards.some(({ flushedAt }) => flushedAt === at) === true })
     : undefined;
 
 /** Lists the datastore's backups that a key loss makes suspect, from the primary Region's point of view. */
-export const backupsAtStake = (
+export const listAffectedBackups = (
   { config, region }: Pick<Settings, 'config' | 'region'>,
   { datastore, isFlush }: { readonly datastore: string; readonly isFlush: boolean },
-): readonly Backups[] =>
+): readonly AffectedBackups[] =>
   Object.entries(config.backups ?? {})
-    .filter(([, cache]) => datastoreBehind(config, cache) === datastore && !(isFlush && cache.flushedOnPurpose))
+    .filter(([, cache]) => findBackedUpDatastore(config, cache) === datastore && !(isFlush && cache.flushedOnPurpose))
     .map(([name, cache]) => ({ name, cache, maker: cache.replicationGroups[region] ? region : cache.home }));

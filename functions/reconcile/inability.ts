@@ -1,12 +1,12 @@
 import type { Evidence } from '../contract/evidence.ts';
-import type { Inability, ReconcileMemory } from '../contract/journal.ts';
+import type { Ineligibility, ReconcileMemory } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
-import { freshInability } from '../decision/candidate.ts';
-import { objections } from '../decision/guards.ts';
+import { recentIneligibility } from '../decision/candidate.ts';
+import { findGuardViolations } from '../decision/guards.ts';
 import type { CallResult } from '../ports.ts';
-import { isOfReplication } from '../readiness/replication.ts';
+import { isReplicationProblem } from '../readiness/replication.ts';
 
 /**
  * Other Regions do not wait for a Region that cannot take over. Only that Region can check its own cache, credentials
@@ -15,28 +15,28 @@ import { isOfReplication } from '../readiness/replication.ts';
  */
 
 /** A single failed read proves nothing, so a pass this much later must confirm it. */
-const lastingMs = 45_000;
+const confirmAfterMs = 45_000;
 
 /** The guards that block runs in one Region, regardless of the kind of outage. */
-const ownGuards: readonly Guard[] = ['TargetUnfit', 'AutomationOff', 'JournalBehind'];
+const localGuards: readonly Guard[] = ['TargetUnfit', 'AutomationOff', 'JournalBehind'];
 
 /**
  * Returns what prevents this Region from taking over. A Region that has just taken over is not reported as unable, even
  * if the others have not detected the takeover yet.
  */
-export const ownInability = (
+export const getLocalInability = (
   evidence: Evidence,
   { memory, policy }: { readonly memory: ReconcileMemory | undefined; readonly policy: Policy },
-): Inability | undefined => {
+): Ineligibility | undefined => {
   const { here: region, roles, dataArriving, readAt: now } = evidence;
-  const against = objections(evidence, policy, now);
-  const held = against.find(({ guard }) => ownGuards.includes(guard))?.reason;
+  const blockers = findGuardViolations(evidence, policy, now);
+  const blockedReason = blockers.find(({ guard }) => localGuards.includes(guard))?.reason;
   // Replication to this Region broke while clients could still write, so another standby most likely has newer data.
-  const stale = against.some(({ guard }) => guard === 'LossAboveLimit')
-    ? memory?.obstacles?.find(isOfReplication)
+  const stale = blockers.some(({ guard }) => guard === 'LossAboveLimit')
+    ? memory?.obstacles?.find(isReplicationProblem)
     : undefined;
-  const detail = held ?? stale?.detail ?? (dataArriving.isUndated && dataArriving.detail);
-  return detail && roles.here !== 'PRIMARY' ? seenAgain(memory, { region, detail, now }) : undefined;
+  const detail = blockedReason ?? stale?.detail ?? (dataArriving.isUndated && dataArriving.detail);
+  return detail && roles.here !== 'PRIMARY' ? renewInability(memory, { region, detail, now }) : undefined;
 };
 
 /**
@@ -51,17 +51,21 @@ export const preferredInability = (
     region,
     now,
   }: { readonly memory: ReconcileMemory | undefined; readonly region: Region; readonly now: number },
-): Inability | undefined => {
-  if (answer === undefined) return freshInability(memory, { region, now });
+): Ineligibility | undefined => {
+  if (answer === undefined) return recentIneligibility(memory, { region, now });
   if (answer.outcome !== 'answered')
-    return seenAgain(memory, { region, detail: `its Reconcile function is not responding (${answer.detail})`, now });
+    return renewInability(memory, {
+      region,
+      detail: `its Reconcile function is not responding (${answer.detail})`,
+      now,
+    });
   return answer.value === undefined ? undefined : { region, detail: answer.value, seenAt: now, countsFrom: now };
 };
 
-const seenAgain = (
+const renewInability = (
   memory: ReconcileMemory | undefined,
   { region, detail, now }: { readonly region: Region; readonly detail: string; readonly now: number },
-): Inability => {
-  const countsFrom = freshInability(memory, { region, now })?.countsFrom ?? now + lastingMs;
+): Ineligibility => {
+  const countsFrom = recentIneligibility(memory, { region, now })?.countsFrom ?? now + confirmAfterMs;
   return { region, detail, seenAt: now, countsFrom };
 };

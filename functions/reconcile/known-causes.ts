@@ -4,15 +4,15 @@ import type { Problem } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 import { highestPublished } from '../state/published-parameter.ts';
-import type { Applied } from './pass.ts';
+import type { AppliedPass } from './pass.ts';
 
-type Found = Pick<Applied, 'problems' | 'observation' | 'memory' | 'causes'>;
+type PassFindings = Pick<AppliedPass, 'problems' | 'observation' | 'memory' | 'causes'>;
 
 /**
  * With `fewerWakes: 'grouped'`, a problem's first page does not open an incident if its cause has already been
  * reported. If the problem persists, the repeated page does.
  */
-export const withKnownCauses = (pass: Found): readonly Problem[] =>
+export const withKnownCauses = (pass: PassFindings): readonly Problem[] =>
   pass.problems.map((problem) => {
     const { reason } = problem;
     const isKnown =
@@ -25,7 +25,7 @@ export const lacksOnlyReplaced = ({ groups, incident: { outage } }: Observation)
   groups.size === 2 && outage !== undefined && awaitsReplaced(outage);
 
 /** Whether this Region's cache was the primary and has not responded since a failover replaced it. */
-const isReplacedCache = ({ observation }: Found): boolean => {
+const isReplacedCache = ({ observation }: PassFindings): boolean => {
   const { probe, touch } = observation;
   const replacedAt = Date.parse(highestPublished(observation)?.promotedAt ?? '');
   const shards = probe?.shards ?? [];
@@ -40,7 +40,7 @@ const isReplacedCache = ({ observation }: Found): boolean => {
  * Whether every Region that does not follow has paged `AutomationOff`. A Region reports a difference to others only
  * after paging it.
  */
-const isPausePaged = ({ causes: { obstacles } }: Found): boolean =>
+const isPausePaged = ({ causes: { obstacles } }: PassFindings): boolean =>
   obstacles.size > 0 &&
   [...obstacles.values()]
     .map((problems) => problems.map(({ reason }) => reason))

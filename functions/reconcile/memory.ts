@@ -1,6 +1,6 @@
 import type { IntentProgress, ReconcileMemory, RoleMemory } from '../contract/journal.ts';
 import { rememberPrimaryApi } from '../decision/data-loss.ts';
-import { awaitsRoles, isCallOpen, newestIntent } from '../decision/promoted.ts';
+import { awaitsRoles, isCallOpen, latestIntent } from '../decision/promoted.ts';
 import { hadNoEffect } from '../failover/promotion-status.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { isEndpointOf } from '../shared/host.ts';
@@ -10,11 +10,11 @@ import { isRunOver } from '../state/claim.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { publishedHere, rememberHosts } from '../state/published-parameter.ts';
-import { primaryIn } from '../state/roles.ts';
-import type { Failing, Paged, Planned } from './pass.ts';
+import { getReportedPrimary } from '../state/roles.ts';
+import type { FailureStreak, PagedPass, PlannedPass } from './pass.ts';
 
 /** Returns the state that the next pass needs from this one, except for the differences. */
-export const rememberPass = (pass: Paged): ReconcileMemory => {
+export const rememberPass = (pass: PagedPass): ReconcileMemory => {
   const { observation, assessed, memory, retrigger, readiness, emptiedNotedAt, adoptionNotedAt, inabilities } = pass;
   // If the pass cannot read the status, an ongoing change is assumed to continue.
   const isRead = valueIfAnswered(observation.groups.get(observation.here)) !== undefined;
@@ -24,7 +24,7 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
   return {
     datastore: observation.name,
     ...rememberRole(memory, observation),
-    knownHosts: rememberHosts([...new Set([...(memory?.knownHosts ?? []), ...successorsHost(pass)])], observation),
+    knownHosts: rememberHosts([...new Set([...(memory?.knownHosts ?? []), ...getSuccessorHost(pass)])], observation),
     ...(observation.reported?.length && { reported: observation.reported }),
     ...retrigger,
     ...pass.releases,
@@ -44,7 +44,7 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
  * A successor that is known only from DNS has written its endpoint to the DNS record, which this Region is still
  * allowed to change.
  */
-const successorsHost = ({ observation, assessed: { evidence } }: Planned): string[] => {
+const getSuccessorHost = ({ observation, assessed: { evidence } }: PlannedPass): string[] => {
   const { successor, dns } = evidence;
   const host = dns?.record?.host;
   return successor && host && isEndpointOf(observation.datastore.replicationGroups[successor.epoch.region], host)
@@ -68,22 +68,25 @@ export const rememberRole = (before: RoleMemory | undefined, observation: Observ
 };
 
 /** Returns the progress that a pass has observed on the journal's intent, for later decisions. */
-export const progressOf = ({ action, observation, intentOwner }: Planned): IntentProgress => {
+export const getIntentProgress = ({ action, observation, intentOwner }: PlannedPass): IntentProgress => {
   const { here, groups, incident, ahead, readAt } = observation;
-  const [intent, group, now] = [newestIntent(incident), groups.get(here), new Date(readAt).toISOString()];
+  const [intent, group, now] = [latestIntent(incident), groups.get(here), new Date(readAt).toISOString()];
   if (!intent || !group) return {};
   const isEmpty = action.kind === 'hold' && action.reason === 'CameBackEmpty';
   const isWithoutEffect = isCallOpen(intent) && isRunOver(intentOwner) && hadNoEffect(group, intent, readAt);
   return {
     ...(ahead && !intent.aheadAt && { aheadAt: ahead.aheadAt }),
-    ...(!ahead && awaitsRoles(intent) && primaryIn(group) === here && { rolesShownAt: now }),
+    ...(!ahead && awaitsRoles(intent) && getReportedPrimary(group) === here && { rolesShownAt: now }),
     ...(isEmpty && !intent.foundEmptyAt && { foundEmptyAt: now }),
     ...(isWithoutEffect && { refusedAt: now }),
   };
 };
 
 /** Adds a failed pass to the current series of failures. */
-export const failedAgain = (before: Failing | undefined, { error, now }: { error: Error; now: number }): Failing => {
+export const addFailedPass = (
+  before: FailureStreak | undefined,
+  { error, now }: { error: Error; now: number },
+): FailureStreak => {
   const passes = (before?.passes ?? 0) + 1;
   return { ...before, reason: error.name, detail: error.message, since: before?.since ?? now, lastAt: now, passes };
 };
@@ -98,7 +101,7 @@ const alarmAfterPasses = 3;
 /** Adds a failure that has already alerted to the paged differences, so that its resolution is paged too. */
 export const withFailure = (
   memory: ReconcileMemory | undefined,
-  failing: Failing | undefined,
+  failing: FailureStreak | undefined,
 ): ReconcileMemory | undefined => {
   if (memory === undefined || failing === undefined) return memory;
   const { reason, since, lastAt, passes, pagedAt = lastAt } = failing;

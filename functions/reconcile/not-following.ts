@@ -1,4 +1,4 @@
-import { wordsOf } from '../advice/words.ts';
+import { describeStep } from '../advice/step-text.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { keepsFromFollowing, type Problem } from '../problems/problem.ts';
@@ -16,9 +16,9 @@ export const regionsNotFollowing = (observation: Observation): ReadonlyMap<Regio
   if (parameter?.primaryRegion !== here || ahead) return new Map();
   return new Map(
     [...published].flatMap(([region, result]) => {
-      const theirs = valueIfAnswered(result);
-      const isBehind = theirs && theirs.primaryRegion !== here && compareEpochs(theirs.epoch, parameter.epoch) < 0;
-      return isBehind && groups.get(region)?.outcome === 'answered' ? [[region, theirs] as const] : [];
+      const remote = valueIfAnswered(result);
+      const isBehind = remote && remote.primaryRegion !== here && compareEpochs(remote.epoch, parameter.epoch) < 0;
+      return isBehind && groups.get(region)?.outcome === 'answered' ? [[region, remote] as const] : [];
     }),
   );
 };
@@ -42,6 +42,6 @@ export const notFollowing = (
   return {
     reason: 'NotFollowing',
     detail: `${behind.join('; ')}; the primary is ${observation.here}`,
-    ...(cause && { todo: wordsOf({ code: 'Correct', ...cause }) }),
+    ...(cause && { todo: describeStep({ code: 'Correct', ...cause }) }),
   };
 };

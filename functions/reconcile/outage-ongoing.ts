@@ -1,27 +1,27 @@
-import { besideEvidence } from '../advice/beside-evidence.ts';
+import { getExtraObservations } from '../advice/extra-observations.ts';
 import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { decide } from '../decision/decide.ts';
-import { returnedAt } from '../health/gaps.ts';
-import { isAlone } from '../health/standby.ts';
-import { deadlineOf } from '../paging/deadline.ts';
-import { worseSince } from '../paging/gravity.ts';
+import { lastRecoveryAt } from '../health/gaps.ts';
+import { isIsolated } from '../health/standby.ts';
+import { getApprovalDeadline } from '../paging/deadline.ts';
 import { openIncidents } from '../paging/incidents.ts';
 import { isPausing } from '../paging/lead/game-day.ts';
 import { differencePage } from '../paging/pages/difference.ts';
 import { pausedPage, reminderPage } from '../paging/pages/outage.ts';
-import { unservedPage } from '../paging/pages/unavailable.ts';
-import { isPageDue, isWakeOwed, wasFailurePaged } from '../paging/repeat.ts';
+import { unavailablePage } from '../paging/pages/unavailable.ts';
+import { isEscalationDue, isPageDue, wasFailurePaged } from '../paging/repeat.ts';
+import { getEscalationTime } from '../paging/severity.ts';
 import type { Silence } from '../paging/silence.ts';
-import { isKnownFromBefore } from '../problems/memory.ts';
-import { delayOf, isDaily, nameOf } from '../problems/problem.ts';
+import { hadIncidentBefore } from '../problems/memory.ts';
+import { getAlertName, getPagingDelay, isDaily } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { highestPublished } from '../state/published-parameter.ts';
-import { agreedElsewhere, doAllAnswer, standsAlone } from '../state/roles.ts';
-import type { Applied, DuePage, OutageNow } from './pass.ts';
-import { pendingQuestion } from './question.ts';
+import { areAllResponding, describeAgreedMismatch, isLocalStandalone } from '../state/roles.ts';
+import { getPendingApproval } from './approval-request.ts';
+import type { AppliedPass, CurrentOutage, DuePage } from './pass.ts';
 import { successorToPage } from './replaced.ts';
 import { isFreshStart } from './retrigger.ts';
 import { runRequest } from './unsettled.ts';
@@ -36,57 +36,60 @@ const heldPagesMs = 45_000;
 /** How long an outage must last before `Reconcile` pages it. */
 export const pagesAfterMs = (observation: Observation, evidence: Evidence): number =>
   observation.datastore.policy.persistence * 1000 +
-  (isFirst(observation, evidence) ? preferredRegionPagesMs : otherRegionPagesMs);
+  (isFirstInLine(observation, evidence) ? preferredRegionPagesMs : otherRegionPagesMs);
 
 /**
  * Whether this Region is first in line to take over. A preferred Region that is lost or unable to take over is not
  * given time to page first.
  */
-export const isFirst = (observation: Observation, evidence: Evidence): boolean => {
-  const { here, preferred, preferredUnable } = { ...evidence, ...unable(observation, evidence) };
+export const isFirstInLine = (observation: Observation, evidence: Evidence): boolean => {
+  const { here, preferred, preferredUnable } = { ...evidence, ...getPreferredUnable(observation, evidence) };
   return [here, undefined].includes(preferred) || preferredUnable !== undefined;
 };
 
 /** Returns the page for an ongoing outage, or the reason that this pass does not send one. */
-export const whileDown = (
-  applied: Applied,
-  { outage, now, fewerWakes, approveInConsole }: OutageNow,
+export const planOngoingOutagePage = (
+  applied: AppliedPass,
+  { outage, now, fewerWakes, approveInConsole }: CurrentOutage,
 ): DuePage | Silence => {
   const { observation, assessed, memory, retrigger, hasPublished } = applied;
   const { policy } = observation.datastore;
   const decision = decide(assessed.evidence, policy, now);
-  const worse = worseSince(outage);
-  const since = worse ?? Date.parse(outage.downSince ?? outage.since);
-  const isOwn = shouldTakeOver(applied, since);
+  const escalatedAt = getEscalationTime(outage);
+  const since = escalatedAt ?? Date.parse(outage.downSince ?? outage.since);
+  const isTakingOver = shouldTakeOver(applied, since);
   const isPrimary =
     assessed.evidence.roles.here === 'PRIMARY' && highestPublished(observation)?.primaryRegion === observation.here;
   // While no other Region responds, no run pages the outage of a primary or a separated Region.
-  const isLast = (standsAlone(observation) || isPrimary) && isAlone(observation);
-  const heldMs = policy.persistence * 1000 + (worse !== undefined || isOwn || isLast ? 0 : heldPagesMs);
+  const isLast = (isLocalStandalone(observation) || isPrimary) && isIsolated(observation);
+  const heldMs = policy.persistence * 1000 + (escalatedAt !== undefined || isTakingOver || isLast ? 0 : heldPagesMs);
   // Either an operator is moving a healthy primary, or another Region is already visibly taking over.
   const isMoving =
-    assessed.situation.name === 'moving' && (doAllAnswer(observation) || assessed.evidence.roles.disagree.length > 0);
+    assessed.situation.name === 'moving' &&
+    (areAllResponding(observation) || assessed.evidence.roles.disagree.length > 0);
   // A run that would request approval or promote sends its own page, so it gets more time, as does a change in
   // progress.
-  const isHeld = decision.action === 'hold' && (!isMoving || worse !== undefined);
+  const isHeld = decision.action === 'hold' && (!isMoving || escalatedAt !== undefined);
   // Each pass may coincide with a different short gap, while `Probe` sees the primary recover in between.
-  const unbrokenMs = now - Math.max(since, returnedAt(observation.probe?.gaps));
+  const unbrokenMs = now - Math.max(since, lastRecoveryAt(observation.probe?.gaps));
   if (unbrokenMs < (isHeld ? heldMs : pagesAfterMs(observation, assessed.evidence))) return 'NotLasting';
   if (isAnotherTakingOver(applied, { outage, now })) return 'ChangeUnderWay';
   // A run that has just started sends its own page, or starts another pass if it is held.
-  const isStarted = isOwn ? retrigger.lastAttemptAt !== memory?.lastAttemptAt : isFreshStart(memory, retrigger);
+  const isStarted = isTakingOver ? retrigger.lastAttemptAt !== memory?.lastAttemptAt : isFreshStart(memory, retrigger);
   if (hasPublished) return 'Publishing';
   if (isStarted) return 'RunWillPage';
   if (successorToPage(applied) || isCoveredByDifference(applied, since)) return 'OtherPageTells';
   const due =
-    ofGameDay(applied, { outage, now, fewerWakes }) ?? pageOf(applied, { outage, decision, now, approveInConsole });
+    planGameDayPage(applied, { outage, now, fewerWakes }) ??
+    buildOutagePage(applied, { outage, decision, now, approveInConsole });
   if (typeof due === 'string') return due;
-  if (worse !== undefined || (due.page.wakes !== false && isWakeOwed(outage, now))) return { ...due, wakesAgain: true };
+  if (escalatedAt !== undefined || (due.page.wakes !== false && isEscalationDue(outage, now)))
+    return { ...due, opensNewIncident: true };
   // The failed run's page already says what to do. It still applies while a change is in progress, if nothing new
   // blocks another run, or if this Region cannot determine its role.
-  const isAsBefore =
+  const isUnchanged =
     assessed.situation.name === 'moving' || decision.action !== 'hold' || assessed.evidence.roles.here === 'unknown';
-  if (due.page.kind === 'held' && isAsBefore && wasFailurePaged(outage, now)) return 'FailurePaged';
+  if (due.page.kind === 'held' && isUnchanged && wasFailurePaged(outage, now)) return 'FailurePaged';
   if (!isPageDue(outage, due.topic, now)) return 'AlreadyPaged';
   const isQuiet = fewerWakes && due.page.kind === 'held' && awaitsNextRequest(observation, { decision, outage });
   return isQuiet ? { ...due, page: { ...due.page, wakes: false } } : due;
@@ -107,31 +110,31 @@ const awaitsNextRequest = (
  * sends the page.
  */
 const isAnotherTakingOver = (
-  { observation, assessed: { evidence } }: Applied,
+  { observation, assessed: { evidence } }: AppliedPass,
   { outage, now }: { outage: Outage; now: number },
 ): boolean => {
   const { since = 0 } = evidence.change ?? {};
-  return !isFirst(observation, evidence) && since > Date.parse(outage.since) && now - since < otherRegionPagesMs;
+  return !isFirstInLine(observation, evidence) && since > Date.parse(outage.since) && now - since < otherRegionPagesMs;
 };
 
 /**
  * Whether this secondary should take over: the primary appears lost, and no other Region has taken over since the
  * outage began.
  */
-const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Applied, since: number): boolean => {
+const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: AppliedPass, since: number): boolean => {
   // A Region without a cache or without `Probe` has no failed checks.
   const { roles, badSince = since, lastPromotedAt = 0 } = evidence;
-  const isDark = observation.groups.get(roles.primary ?? observation.here)?.outcome === 'dark';
-  const isLost = situation.availability.state === 'unserved' || isDark;
+  const isUnreachable = observation.groups.get(roles.primary ?? observation.here)?.outcome === 'dark';
+  const isLost = situation.availability.state === 'unserved' || isUnreachable;
   const isUntouched = situation.name === 'unserved' && lastPromotedAt < badSince;
-  return roles.here === 'SECONDARY' && isFirst(observation, evidence) && isLost && isUntouched;
+  return roles.here === 'SECONDARY' && isFirstInLine(observation, evidence) && isLost && isUntouched;
 };
 
 /**
  * Returns the page for a primary whose writes are paused by a game day. The Region that runs the game day opens the
  * incident. If the outage outlasts the pause, this Region opens one too.
  */
-const ofGameDay = (applied: Applied, { outage, now, fewerWakes }: OutageNow): DuePage | undefined => {
+const planGameDayPage = (applied: AppliedPass, { outage, now, fewerWakes }: CurrentOutage): DuePage | undefined => {
   const { gameDayPause: pause } = applied.causes;
   if (!pause || !isPausing(pause, now)) return undefined;
   const { name: datastore, here: region } = applied.observation;
@@ -144,18 +147,18 @@ const ofGameDay = (applied: Applied, { outage, now, fewerWakes }: OutageNow): Du
  * Builds the page for the current state: an open approval request, an unpublished primary, or the guards that block a
  * run in this Region.
  */
-const pageOf = (
-  applied: Applied,
-  { outage, decision, now, approveInConsole }: OutageNow & { decision: Decision },
+const buildOutagePage = (
+  applied: AppliedPass,
+  { outage, decision, now, approveInConsole }: CurrentOutage & { decision: Decision },
 ): DuePage | Silence => {
   const { observation } = applied;
   const { evidence, situation } = applied.assessed;
   const { name: datastore, here: region, incident } = observation;
   const facts = { datastore, region, outage: outage.since, availability: situation.availability };
   // A run that was stopped could not withdraw its approval request.
-  const question = applied.owner === 'dead' ? undefined : pendingQuestion(incident, now);
+  const question = applied.owner === 'dead' ? undefined : getPendingApproval(incident, now);
   if (question) {
-    const expiresAt = deadlineOf(question, incident.gameDayPause, now);
+    const expiresAt = getApprovalDeadline(question, incident.gameDayPause, now);
     return {
       topic: 'question',
       page: reminderPage({ ...facts, approveInConsole, question: { ...question, expiresAt } }),
@@ -168,42 +171,42 @@ const pageOf = (
   const { primary } = evidence.roles;
   // This pass either publishes the primary or reports a difference that explains why it cannot.
   if (situation.name === 'unpublished' && primary === region) return 'Publishing';
-  const detail = primary && primary !== region ? whyUnpublished(applied, primary) : undefined;
+  const detail = primary && primary !== region ? describeUnpublished(applied, primary) : undefined;
   if (primary && detail) {
     const requests = [runRequest(observation, { region: primary, override: [] })];
     const page = differencePage(facts, { reason: 'PrimaryUnpublished', detail, requests });
     return { topic: 'held:PrimaryUnpublished', page };
   }
-  const page = unservedPage({
+  const page = unavailablePage({
     ...facts,
     decision,
-    evidence: { ...evidence, ...unable(observation, evidence) },
+    evidence: { ...evidence, ...getPreferredUnable(observation, evidence) },
     declinedAt: approval?.declinedAt,
-    beside: besideEvidence(observation, applied.assessed),
+    beside: getExtraObservations(observation, applied.assessed),
   });
   return { topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`, page };
 };
 
 /** Whether a difference page already covers everything that an outage page would report. */
-const isCoveredByDifference = ({ problems, assessed, memory }: Applied, since: number): boolean =>
+const isCoveredByDifference = ({ problems, assessed, memory }: AppliedPass, since: number): boolean =>
   problems.some((problem) => {
-    if (isKnownFromBefore(memory, nameOf(problem), since)) return false;
-    const isCause = assessed.evidence.roles.here === 'PRIMARY' && delayOf(problem) === 0 && !isDaily(problem);
+    if (hadIncidentBefore(memory, getAlertName(problem), since)) return false;
+    const isCause = assessed.evidence.roles.here === 'PRIMARY' && getPagingDelay(problem) === 0 && !isDaily(problem);
     return isCause || problem.reason === 'NotAMember' || problem.reason === 'OutageIgnored';
   });
 
 /**
  * Explains that another Region is the primary but is not published. Undefined if a run in that Region would not fix it.
  */
-const whyUnpublished = ({ observation, assessed }: Applied, primary: Region): string | undefined => {
+const describeUnpublished = ({ observation, assessed }: AppliedPass, primary: Region): string | undefined => {
   // A run cannot be started in an unreachable Region.
   if (observation.groups.get(primary)?.outcome === 'dark') return undefined;
   if (assessed.situation.name === 'unpublished') return assessed.situation.detail;
-  return assessed.evidence.separated ? undefined : agreedElsewhere(observation, primary);
+  return assessed.evidence.separated ? undefined : describeAgreedMismatch(observation, primary);
 };
 
 /** Paging does not require a witness. It is enough that the preferred Region does not respond to this Region. */
-const unable = ({ groups }: Observation, { preferred }: Evidence): Pick<Evidence, 'preferredUnable'> =>
+const getPreferredUnable = ({ groups }: Observation, { preferred }: Evidence): Pick<Evidence, 'preferredUnable'> =>
   preferred !== undefined && groups.get(preferred)?.outcome === 'dark'
     ? { preferredUnable: 'it is not responding to this Region' }
     : {};

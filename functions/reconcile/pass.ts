@@ -1,5 +1,5 @@
 import type { Config, Datastore } from '../contract/config.ts';
-import type { GameDayPause, Inability, Obstacle, Outage, ReconcileMemory } from '../contract/journal.ts';
+import type { FailoverBlocker, GameDayPause, Ineligibility, Outage, ReconcileMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import type { Topic } from '../paging/outage-log.ts';
@@ -22,11 +22,11 @@ export interface Pass {
   /** This pass was started by a pass that waited for a promotion, so it does not wait itself. */
   readonly follows?: boolean | undefined;
   /** Set if the previous passes failed. */
-  readonly failing?: Failing | undefined;
+  readonly failing?: FailureStreak | undefined;
 }
 
 /** The state of a pass after observing. */
-export interface Observed extends PlanInput {
+export interface ObservedPass extends PlanInput {
   /** The state in the journal. `memory` is the same, plus any failure that only the warm function remembers. */
   readonly stored: ReconcileMemory | undefined;
   /** A run that may still be active holds the lock. */
@@ -34,16 +34,16 @@ export interface Observed extends PlanInput {
   readonly readiness: Readiness;
   readonly copies: Copies;
   /** What prevents this Region and the preferred Region from taking over, as found by this pass. */
-  readonly inabilities: readonly Inability[];
+  readonly inabilities: readonly Ineligibility[];
 }
 
 /** The state of a pass after planning. */
-export interface Planned extends Observed {
+export interface PlannedPass extends ObservedPass {
   readonly action: ReconcileAction;
 }
 
 /** The state of a pass after applying its action. */
-export interface Applied extends Planned {
+export interface AppliedPass extends PlannedPass {
   /** The pass published this Region as the primary, so its observation of the outage is stale. */
   readonly hasPublished: boolean;
   /** Every problem found, most urgent first. */
@@ -58,11 +58,11 @@ export interface Causes {
   /** A game day's pause, as recorded by the Region that runs the game day. */
   readonly gameDayPause: GameDayPause | undefined;
   /** The problems in each Region that does not follow this Region. */
-  readonly obstacles: ReadonlyMap<Region, readonly Obstacle[]>;
+  readonly obstacles: ReadonlyMap<Region, readonly FailoverBlocker[]>;
 }
 
 /** The state of a pass after paging everything except its differences. */
-export type Paged = Applied & Pick<ReconcileMemory, 'emptiedNotedAt' | 'adoptionNotedAt'>;
+export type PagedPass = AppliedPass & Pick<ReconcileMemory, 'emptiedNotedAt' | 'adoptionNotedAt'>;
 
 /** When the outage began, and the runs that were started for it. */
 export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAttemptAt' | 'prospect'>;
@@ -71,12 +71,12 @@ export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAt
 export interface Readiness {
   /** The DNS record's TTL is too long for a failover, even if the record points to the correct host. */
   readonly isTtlTooLong: boolean;
-  readonly obstacles: readonly Obstacle[];
+  readonly obstacles: readonly FailoverBlocker[];
   readonly checkedAt: string | undefined;
 }
 
 /** The outage record in this pass. */
-export interface OutageNow extends Pick<Config, 'fewerWakes' | 'approveInConsole'> {
+export interface CurrentOutage extends Pick<Config, 'fewerWakes' | 'approveInConsole'> {
   readonly outage: Outage;
   readonly now: number;
 }
@@ -87,14 +87,14 @@ export interface DuePage {
   readonly page: Page;
   readonly replaced?: Region;
   /** The outage has escalated since its last page. */
-  readonly wakesAgain?: boolean;
+  readonly opensNewIncident?: boolean;
 }
 
 /**
  * The failed passes that a warm function remembers. They cannot be stored in the journal, because the journal may be
  * what is failing.
  */
-export interface Failing {
+export interface FailureStreak {
   readonly reason: string;
   readonly detail: string;
   readonly since: number;

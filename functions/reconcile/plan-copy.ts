@@ -2,16 +2,16 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, highestEpoch, sameEpoch } from '../shared/epoch.ts';
 import { journaledEpoch, publishedEpochs } from '../state/journal-behind.ts';
+import { acceptsWrites, isConfirmed, ownIntent } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { isConfirmed, ownIntent, takesWrites } from '../state/own-region.ts';
 import {
   highestPublished,
   isGarbled,
-  namesEndpointsOf,
+  matchesEndpoints,
   publishedHere,
   samePublished,
 } from '../state/published-parameter.ts';
-import { primaryIn } from '../state/roles.ts';
+import { getReportedPrimary } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
 import { outranksEpochs } from './plan-primary.ts';
@@ -23,44 +23,44 @@ import { outranksEpochs } from './plan-primary.ts';
 export const planCopy = (input: PlanInput): ReconcileAction | undefined => {
   const { observation } = input;
   const { here, groups, published } = observation;
-  const [parameter, mine] = [highestPublished(observation), publishedHere(observation)];
-  if (mine && sameEpoch(parameter?.epoch, mine.epoch)) return editedCopy(observation, mine);
+  const [parameter, local] = [highestPublished(observation), publishedHere(observation)];
+  if (local && sameEpoch(parameter?.epoch, local.epoch)) return replaceEditedCopy(observation, local);
   // A parameter that has since been superseded is ignored, even if its Region still considers itself the primary.
   if (!parameter || isReplaced(observation, parameter)) return undefined;
-  const { primaryRegion: named } = parameter;
-  const isPrimary = primaryIn(groups.get(here)) === here;
+  const { primaryRegion: publishedPrimary } = parameter;
+  const isPrimary = getReportedPrimary(groups.get(here)) === here;
   const isGarbledPrimary = isPrimary && isGarbled(published.get(here));
   // This Region's intent is newer than any copy of what it published before.
   if (isGarbledPrimary && ownIntent(observation)) return undefined;
   const confirmed = isConfirmed(observation, parameter);
-  const original = valueIfAnswered(published.get(named));
+  const original = valueIfAnswered(published.get(publishedPrimary));
   if (confirmed && original && sameEpoch(original.epoch, parameter.epoch)) return { kind: 'copy', parameter: original };
-  if (confirmed && named === here) return restoreOwn(observation, parameter);
+  if (confirmed && publishedPrimary === here) return restoreLocalParameter(observation, parameter);
   if (isGarbledPrimary) return undefined;
   if (outranksEpochs(input)) return { kind: 'adopt' };
   // That Region may have published ahead of its API. Also, the reported roles prove nothing about a cluster that has
   // left the Global Datastore.
-  const isChanging = valueIfAnswered(groups.get(named))?.status === 'modifying';
-  if (!isChanging && !parameter.separated && isPrimary && primaryIn(groups.get(named)) === here) {
-    const detail = `${here} is PRIMARY, but ${named} is published with a higher epoch`;
+  const isChanging = valueIfAnswered(groups.get(publishedPrimary))?.status === 'modifying';
+  if (!isChanging && !parameter.separated && isPrimary && getReportedPrimary(groups.get(publishedPrimary)) === here) {
+    const detail = `${here} is PRIMARY, but ${publishedPrimary} is published with a higher epoch`;
     return hold('PrimaryUnpublished', detail, { region: here, override: [] });
   }
   const unconfirmed = `its own API does not confirm it${isChanging ? ' yet, because the Global Datastore is modifying' : ''}`;
   const why = confirmed ? 'its own parameter does not confirm it' : unconfirmed;
-  return hold('Unconfirmed', `${named} is published with a higher epoch, but ${why}`);
+  return hold('Unconfirmed', `${publishedPrimary} is published with a higher epoch, but ${why}`);
 };
 
 /** Restores this Region's lost parameter from another Region's copy, unless that copy was edited. */
-const restoreOwn = (observation: Observation, parameter: PublishedEndpoint): ReconcileAction | undefined => {
+const restoreLocalParameter = (observation: Observation, parameter: PublishedEndpoint): ReconcileAction | undefined => {
   const member = valueIfAnswered(observation.member);
-  if (member && !namesEndpointsOf(parameter, member, observation.datastore.access.tls)) return undefined;
-  return takesWrites(observation) ? { kind: 'copy', parameter } : holdForWrites(observation);
+  if (member && !matchesEndpoints(parameter, member, observation.datastore.access.tls)) return undefined;
+  return acceptsWrites(observation) ? { kind: 'copy', parameter } : holdForWrites(observation);
 };
 
 /** Replaces an edited copy, which is one that differs from the original with the same epoch. */
-const editedCopy = (observation: Observation, mine: PublishedEndpoint): ReconcileAction | undefined => {
-  const original = valueIfAnswered(observation.published.get(mine.primaryRegion));
-  if (!original || !sameEpoch(original.epoch, mine.epoch) || samePublished(original, mine)) return undefined;
+const replaceEditedCopy = (observation: Observation, local: PublishedEndpoint): ReconcileAction | undefined => {
+  const original = valueIfAnswered(observation.published.get(local.primaryRegion));
+  if (!original || !sameEpoch(original.epoch, local.epoch) || samePublished(original, local)) return undefined;
   return isConfirmed(observation, original) && !isReplaced(observation, original)
     ? { kind: 'copy', parameter: original }
     : undefined;

@@ -1,14 +1,14 @@
 import type { Epoch } from '../contract/epoch.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { whyContested } from '../decision/guards.ts';
+import { checkRolesUnclear } from '../decision/guards.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, highestEpoch } from '../shared/epoch.ts';
 import { highestCredible, isSuspect } from '../state/edited-parameter.ts';
 import { journaledEpoch } from '../state/journal-behind.ts';
+import { acceptsWrites } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { takesWrites } from '../state/own-region.ts';
-import { highestOf, isGarbled, type Previous, refutedValue } from '../state/published-parameter.ts';
-import { standsAlone } from '../state/roles.ts';
+import { isGarbled, type PreviousPublication, refutedValue, withHighestEpoch } from '../state/published-parameter.ts';
+import { isLocalStandalone } from '../state/roles.ts';
 import { hold, holdForWrites, type PlanInput, type ReconcileAction } from './action.ts';
 
 /**
@@ -18,23 +18,23 @@ import { hold, holdForWrites, type PlanInput, type ReconcileAction } from './act
 export const planEdits = (input: PlanInput, planned: ReconcileAction): ReconcileAction | undefined => {
   const { observation, assessed } = input;
   const { here, published } = observation;
-  const own = editIn(observation, here);
+  const own = findEdit(observation, here);
   if (planned.kind === 'copy' && planned.parameter.primaryRegion !== here)
     return own && compareEpochs(own.epoch, planned.parameter.epoch) > 0 ? awaitPrimary(own, here) : undefined;
-  const highest = highestOf([...published.keys()].map((region) => editIn(observation, region)));
+  const highest = withHighestEpoch([...published.keys()].map((region) => findEdit(observation, region)));
   const last = lastPublishedEpoch(observation);
   // Another Region repairs its own copy, unless that copy has a higher epoch.
   const isDue = own !== undefined || (highest && last && compareEpochs(highest.epoch, last) > 0);
-  if (!isDue || !(standsAlone(observation) ? wasPublishedLast(observation) : publishesHere(planned, here)))
+  if (!isDue || !(isLocalStandalone(observation) ? wasPublishedLast(observation) : publishesHere(planned, here)))
     return undefined;
-  const disagreement = standsAlone(observation) ? undefined : whyContested(assessed.evidence);
+  const disagreement = isLocalStandalone(observation) ? undefined : checkRolesUnclear(assessed.evidence);
   if (disagreement !== undefined)
     return hold('RolesUnclear', `a parameter was edited, and ${disagreement}`, {
       region: here,
       override: ['RolesUnclear'],
     });
-  return takesWrites(observation)
-    ? { kind: 'adopt', previous: previousOf(observation, own) }
+  return acceptsWrites(observation)
+    ? { kind: 'adopt', previous: getPreviousValue(observation, own) }
     : holdForWrites(observation);
 };
 
@@ -42,10 +42,10 @@ export const planEdits = (input: PlanInput, planned: ReconcileAction): Reconcile
  * A separated Region knows its own endpoints, so it can refute a value that keeps the separation but changes the
  * endpoints.
  */
-const editIn = (observation: Observation, region: string): PublishedEndpoint | undefined => {
+const findEdit = (observation: Observation, region: string): PublishedEndpoint | undefined => {
   const result = observation.published.get(region);
   const value = valueIfAnswered(result);
-  const isOwnCluster = value?.primaryRegion === observation.here && standsAlone(observation);
+  const isOwnCluster = value?.primaryRegion === observation.here && isLocalStandalone(observation);
   return isOwnCluster && isSuspect(observation, value) ? value : refutedValue(result);
 };
 
@@ -71,10 +71,10 @@ const publishesHere = (planned: ReconcileAction, here: string): boolean =>
   planned.kind === 'finish' || ('parameter' in planned && planned.parameter?.primaryRegion === here);
 
 /** Reconstructs the value that the edit replaced. A repair is not a promotion, so it does not start a cooldown. */
-const previousOf = (observation: Observation, own: PublishedEndpoint | undefined): Previous => {
+const getPreviousValue = (observation: Observation, own: PublishedEndpoint | undefined): PreviousPublication => {
   const { here, incident } = observation;
   const intact = highestCredible(observation);
   const calledAt = incident.intent?.kind === 'promote' ? incident.intent.calledAt : own?.promotedAt;
   const promotedAt = intact?.primaryRegion === here ? intact.promotedAt : calledAt;
-  return { primaryRegion: here, promotedAt, ...(standsAlone(observation) && { separated: true }) };
+  return { primaryRegion: here, promotedAt, ...(isLocalStandalone(observation) && { separated: true }) };
 };

@@ -1,14 +1,14 @@
 import { type Intent, isPromotion } from '../contract/journal.ts';
-import { lostKeys } from '../decision/candidate.ts';
+import { detectKeyLoss } from '../decision/candidate.ts';
 import { maxPromotionMs } from '../decision/promoted.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { isRunOver, maxExecutionMs } from '../state/claim.ts';
-import { localShards, ownIntent, takesWrites } from '../state/own-region.ts';
+import { acceptsWrites, localShards, ownIntent } from '../state/local-region.ts';
 import { isGarbled, publishedHere } from '../state/published-parameter.ts';
-import { memberIn, primaryIn, separatedRegion, standsAlone } from '../state/roles.ts';
+import { findLocalMember, getReportedPrimary, isLocalStandalone, separatedRegion } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
-import { isPublishedRight } from './plan-primary.ts';
+import { isPublishedCorrectly } from './plan-primary.ts';
 
 /**
  * Plans the action for a local intent that took effect but is not published, because its run died or gave up, or the
@@ -17,14 +17,14 @@ import { isPublishedRight } from './plan-primary.ts';
 export const planFinish = (input: PlanInput): ReconcileAction | undefined => {
   const { observation, intentOwner } = input;
   const intent = ownIntent(observation);
-  const isAlone = standsAlone(observation);
+  const isAlone = isLocalStandalone(observation);
   if (!intent || !(isAlone ? isSeparationOpen(input, intent) : isPromotionOpen(input, intent))) return undefined;
   const { claim } = observation.incident;
   // Such a run is requesting a separation because its promotion did not restore writes. Once writes work, the request
   // is obsolete.
-  const onlyAsks = !isAlone && claim?.owner === intent.owner && claim.yielding;
-  if (!intent.publishedAt && !isRunOver(intentOwner) && !onlyAsks) return hold('RunAtWork', intent.owner);
-  if (!takesWrites(observation)) return holdForWrites(observation);
+  const isAwaitingApproval = !isAlone && claim?.owner === intent.owner && claim.yielding;
+  if (!intent.publishedAt && !isRunOver(intentOwner) && !isAwaitingApproval) return hold('RunAtWork', intent.owner);
+  if (!acceptsWrites(observation)) return holdForWrites(observation);
   return (isAlone ? undefined : holdIfEmpty(input, intent)) ?? { kind: 'finish', epoch: intent.epoch };
 };
 
@@ -34,8 +34,9 @@ const isSeparationOpen = ({ observation: { here, published } }: PlanInput, inten
 const isPromotionOpen = (input: PlanInput, intent: Intent): boolean => {
   const { observation } = input;
   const group = observation.groups.get(observation.here);
-  if (primaryIn(group) !== observation.here || !memberIn(valueIfAnswered(group), observation)) return false;
-  if (separatedRegion(observation) || isPublishedRight(observation)) return false;
+  if (getReportedPrimary(group) !== observation.here || !findLocalMember(valueIfAnswered(group), observation))
+    return false;
+  if (separatedRegion(observation) || isPublishedCorrectly(observation)) return false;
   return intent.publishedAt ? !publishedHere(observation) : !neverTookEffect(input, intent);
 };
 
@@ -49,8 +50,8 @@ const neverTookEffect = ({ observation, intentOwner }: PlanInput, intent: Intent
   // Step Functions deletes a run's history 90 days after it ends, so a very old intent also proves that the run has
   // ended.
   const isOver = isRunOver(intentOwner) || ageMs > maxExecutionMs;
-  const hadItsTime = intent.refusedAt !== undefined || ageMs > maxPromotionMs;
-  return isPromotion(intent) && !hadEffect && isOver && hadItsTime;
+  const hasExpired = intent.refusedAt !== undefined || ageMs > maxPromotionMs;
+  return isPromotion(intent) && !hadEffect && isOver && hasExpired;
 };
 
 /**
@@ -59,7 +60,7 @@ const neverTookEffect = ({ observation, intentOwner }: PlanInput, intent: Intent
  */
 const holdIfEmpty = ({ observation }: PlanInput, intent: Intent): ReconcileAction | undefined => {
   const { here, touch, readAt, datastore } = observation;
-  const fault = lostKeys(localShards(touch), { calledAt: intent.calledAt, now: readAt });
+  const fault = detectKeyLoss(localShards(touch), { calledAt: intent.calledAt, now: readAt });
   if (intent.kind !== 'promote' || intent.publishedAt !== undefined || fault === undefined) return undefined;
   const { foundEmptyAt } = intent;
   if (foundEmptyAt !== undefined && readAt - Date.parse(foundEmptyAt) >= datastore.policy.approval * 1000)

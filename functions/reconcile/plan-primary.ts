@@ -1,14 +1,14 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { whyContested } from '../decision/guards.ts';
+import { checkRolesUnclear } from '../decision/guards.ts';
 import { dnsDiffers } from '../publication/dns-change.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, sameEpoch } from '../shared/epoch.ts';
-import { ageOf } from '../shared/time.ts';
+import { timestampAgeMs } from '../shared/time.ts';
 import { highestReadEpoch, isNewName } from '../state/journal-behind.ts';
+import { acceptsWrites, ownIntent } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { ownIntent, takesWrites } from '../state/own-region.ts';
-import { highestPublished, namesEndpointsOf, publishedHere } from '../state/published-parameter.ts';
-import { doAllAnswer, staleViewMs } from '../state/roles.ts';
+import { highestPublished, matchesEndpoints, publishedHere } from '../state/published-parameter.ts';
+import { areAllResponding, staleViewMs } from '../state/roles.ts';
 import { wasDemoted } from '../state/successor.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
@@ -17,21 +17,21 @@ import { hold, holdForWrites } from './action.ts';
 export const planPrimary = (input: PlanInput): ReconcileAction => {
   const { observation, assessed, memory } = input;
   const { here } = observation;
-  const writes = takesWrites(observation);
+  const writes = acceptsWrites(observation);
   // After a demotion, clients may have an epoch that this Region has never read.
-  if (isPublishedRight(observation) && !wasDemoted(memory, publishedHere(observation)?.epoch)) {
+  if (isPublishedCorrectly(observation) && !wasDemoted(memory, publishedHere(observation)?.epoch)) {
     // The DNS record is updated only to endpoints that ElastiCache has confirmed, and only while test writes succeed,
     // because a stale API response can still report PRIMARY after another Region was promoted.
-    const parameter = valueIfAnswered(observation.member) && ownOrHighest(observation);
+    const parameter = valueIfAnswered(observation.member) && getEffectiveParameter(observation);
     return dnsDiffers(observation, parameter) && !writes ? holdForWrites(observation) : { kind: 'settled', parameter };
   }
-  const disagreement = whyContested(assessed.evidence);
+  const disagreement = checkRolesUnclear(assessed.evidence);
   if (disagreement !== undefined) {
     const detail = `${here} reports itself as PRIMARY, but ${disagreement}`;
     return hold('RolesUnclear', detail, { region: here, override: ['RolesUnclear'] });
   }
   if (!writes) return holdForWrites(observation);
-  if (isFirst(observation)) return { kind: 'first' };
+  if (isFirstPublication(observation)) return { kind: 'first' };
   // If it already has the highest epoch, it was published manually, has new endpoints, or was demoted in between.
   if (hasHighestEpoch(observation) || wasPromotedSince(input) || outranksEpochs(input))
     return repeatPublication(observation) ?? { kind: 'adopt' };
@@ -54,11 +54,11 @@ const repeatPublication = (observation: Observation): ReconcileAction | undefine
 };
 
 /** Whether the orchestrator has published this Region with the highest epoch and its actual endpoints. */
-export const isPublishedRight = (observation: Observation): boolean => {
-  const parameter = ownOrHighest(observation);
+export const isPublishedCorrectly = (observation: Observation): boolean => {
+  const parameter = getEffectiveParameter(observation);
   if (!parameter || !hasHighestEpoch(observation) || highestPublished(observation)?.byHand) return false;
   const member = valueIfAnswered(observation.member);
-  const isReal = member === undefined || namesEndpointsOf(parameter, member, observation.datastore.access.tls);
+  const isReal = member === undefined || matchesEndpoints(parameter, member, observation.datastore.access.tls);
   return isReal && publishedHere(observation) !== undefined;
 };
 
@@ -71,7 +71,7 @@ const wasPromotedSince = ({ observation, memory }: PlanInput): boolean =>
 
 /**
  * Whether every responsive Region reports this Region as the primary, and every shard accepts writes. The Region with
- * the highest epoch must also respond (see `unseenSuccessor`). After a separation, the reported roles prove nothing,
+ * the highest epoch must also respond (see `unreachableSuccessor`). After a separation, the reported roles prove nothing,
  * because they describe only the rest of the Global Datastore, while clients belong to the cluster that left it.
  *
  * A change in progress may be another Region's promotion. However, the status also stays `modifying` for minutes after
@@ -80,20 +80,21 @@ const wasPromotedSince = ({ observation, memory }: PlanInput): boolean =>
 export const isUndisputed = (input: PlanInput): boolean => {
   const { observation, assessed } = input;
   const { roles, separated, change } = assessed.evidence;
-  const isAgreed = roles.primary === observation.here && whyContested(assessed.evidence) === undefined;
+  const isAgreed = roles.primary === observation.here && checkRolesUnclear(assessed.evidence) === undefined;
   const isSettled =
-    separated === undefined && ((change === undefined && !isRivalNew(observation)) || wasPromotedSince(input));
-  return isAgreed && isSettled && takesWrites(observation);
+    separated === undefined &&
+    ((change === undefined && !hasRecentCompetingPromotion(observation)) || wasPromotedSince(input));
+  return isAgreed && isSettled && acceptsWrites(observation);
 };
 
 /** Whether another Region has published its own promotion so recently that the reported roles may predate it. */
-const isRivalNew = ({ here, published, readAt }: Observation): boolean => {
+const hasRecentCompetingPromotion = ({ here, published, readAt }: Observation): boolean => {
   const { primaryRegion = here } = { ...highestPublished({ published }) };
-  const theirs = primaryRegion === here ? undefined : valueIfAnswered(published.get(primaryRegion));
+  const remote = primaryRegion === here ? undefined : valueIfAnswered(published.get(primaryRegion));
   return (
-    theirs?.primaryRegion === primaryRegion &&
-    theirs.promotedAt !== undefined &&
-    ageOf(theirs.promotedAt, readAt) < staleViewMs
+    remote?.primaryRegion === primaryRegion &&
+    remote.promotedAt !== undefined &&
+    timestampAgeMs(remote.promotedAt, readAt) < staleViewMs
   );
 };
 
@@ -111,7 +112,7 @@ const hasHighestEpoch = (observation: Observation): boolean => {
 };
 
 /** Parameters with the same epoch differ if one of them was edited. In that case, the local parameter wins. */
-const ownOrHighest = (observation: Observation): PublishedEndpoint | undefined => {
+const getEffectiveParameter = (observation: Observation): PublishedEndpoint | undefined => {
   const [own, highest] = [publishedHere(observation), highestPublished(observation)];
   return sameEpoch(own?.epoch, highest?.epoch) ? own : highest;
 };
@@ -120,5 +121,5 @@ const ownOrHighest = (observation: Observation): PublishedEndpoint | undefined =
  * Whether this is the first publication: every Region responds, none has a parameter, and this Region has no known
  * epoch. Any epoch stored next to the DNS record must be readable, because the new epoch has to be higher.
  */
-const isFirst = (observation: Observation): boolean =>
-  isNewName(observation) && doAllAnswer(observation) && observation.recordEpoch.outcome === 'answered';
+const isFirstPublication = (observation: Observation): boolean =>
+  isNewName(observation) && areAllResponding(observation) && observation.recordEpoch.outcome === 'answered';

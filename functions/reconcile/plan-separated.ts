@@ -1,5 +1,5 @@
-import { takesWrites } from '../state/own-region.ts';
-import { primaryIn, publishedSeparation, standsAlone } from '../state/roles.ts';
+import { acceptsWrites } from '../state/local-region.ts';
+import { getReportedPrimary, isLocalStandalone, publishedSeparation } from '../state/roles.ts';
 import { holdForWrites, type PlanInput, type ReconcileAction } from './action.ts';
 
 /**
@@ -13,10 +13,10 @@ export const planSeparated = ({ observation }: PlanInput): ReconcileAction | und
   const { here, groups, datastore } = observation;
   const { primaryRegion: separated } = parameter;
   const group = datastore.globalReplicationGroupId;
-  const isPrimary = primaryIn(groups.get(here)) === here;
+  const isPrimary = getReportedPrimary(groups.get(here)) === here;
   // A cluster that has left a Global Datastore can never rejoin it, so the Global Datastore was rebuilt or the
   // parameter was edited.
-  const isMemberAgain = primaryIn(groups.get(separated)) === separated;
+  const isMemberAgain = getReportedPrimary(groups.get(separated)) === separated;
   const remind = (detail: string): ReconcileAction => ({
     kind: 'settled',
     parameter,
@@ -29,8 +29,8 @@ export const planSeparated = ({ observation }: PlanInput): ReconcileAction | und
       : `${here} hosts what remains of ${group}`;
     return remind(`${separated} is published as separated; ${rest}`);
   }
-  if (!standsAlone(observation))
+  if (!isLocalStandalone(observation))
     return isPrimary ? remind(`${here} is still published as separated but is now PRIMARY of ${group}`) : undefined;
   if (!parameter.byHand) return remind(`${here} left ${group} and accepts writes independently`);
-  return takesWrites(observation) ? { kind: 'adopt' } : holdForWrites(observation);
+  return acceptsWrites(observation) ? { kind: 'adopt' } : holdForWrites(observation);
 };

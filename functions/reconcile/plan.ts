@@ -1,9 +1,9 @@
 import type { Epoch } from '../contract/epoch.ts';
-import { journalBehindBy, unjournaledEpoch } from '../state/journal-behind.ts';
+import { describeJournalBehind, unjournaledEpoch } from '../state/journal-behind.ts';
+import { acceptsWrites } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { takesWrites } from '../state/own-region.ts';
 import { highestPublished, isGarbled } from '../state/published-parameter.ts';
-import { doAllAnswer, memberIn, onlyPrimary, standsAlone } from '../state/roles.ts';
+import { areAllResponding, findLocalMember, isLocalStandalone, onlyPrimary } from '../state/roles.ts';
 import { hold, holdForWrites, type PlanInput, type ReconcileAction } from './action.ts';
 import { planCopy } from './plan-copy.ts';
 import { planEdits } from './plan-edits.ts';
@@ -41,9 +41,9 @@ const isOnlyFinishLeft = (input: PlanInput): boolean => !planByEpochs(input) && 
  */
 const planByEpochs = (input: PlanInput): ReconcileAction | undefined => {
   const { here, published } = input.observation;
-  const mine = published.get(here);
-  if (mine?.outcome !== 'answered' && !isGarbled(mine))
-    return hold('Unreadable', `the parameter in ${here}: ${mine?.detail ?? 'not read'}`);
+  const local = published.get(here);
+  if (local?.outcome !== 'answered' && !isGarbled(local))
+    return hold('Unreadable', `the parameter in ${here}: ${local?.detail ?? 'not read'}`);
   const copy = planCopy(input);
   // Another Region's new epoch is higher than anything in a lost journal, so copying it brings the journal up to date.
   if (copy?.kind === 'copy' && copy.parameter.primaryRegion !== here) return copy;
@@ -53,12 +53,12 @@ const planByEpochs = (input: PlanInput): ReconcileAction | undefined => {
 
 const planLostJournal = (input: PlanInput, unjournaled: Epoch): ReconcileAction => {
   const { observation, assessed } = input;
-  const detail = journalBehindBy(unjournaled);
+  const detail = describeJournalBehind(unjournaled);
   // If all Regions agree on the primary, the journal's lost contents do not matter.
-  if (isUndisputed(input) && doAllAnswer(observation)) return { kind: 'adopt', recovered: detail };
+  if (isUndisputed(input) && areAllResponding(observation)) return { kind: 'adopt', recovered: detail };
   if (assessed.evidence.roles.here !== 'PRIMARY') return hold('JournalBehind', detail);
   // No override can publish a primary that does not accept writes. An operator must repair its cluster first.
-  if (assessed.situation.name === 'unserved' && !takesWrites(observation)) return holdForWrites(observation);
+  if (assessed.situation.name === 'unserved' && !acceptsWrites(observation)) return holdForWrites(observation);
   return hold('JournalBehind', detail, { region: observation.here, override: ['JournalBehind'] });
 };
 
@@ -69,9 +69,9 @@ const planByRole = (input: PlanInput): ReconcileAction => {
   const group = observation.groups.get(here);
   // A Region that has left its Global Datastore may no longer be able to describe it, but its own cluster shows that it
   // left.
-  if (standsAlone(observation)) return notAMember(observation);
+  if (isLocalStandalone(observation)) return notAMember(observation);
   if (group?.outcome !== 'answered') return hold('Unreadable', `the roles in ${here}: ${group?.detail ?? 'not read'}`);
-  if (!memberIn(group.value, observation)) return notAMember(observation);
+  if (!findLocalMember(group.value, observation)) return notAMember(observation);
 
   const primary = onlyPrimary(group.value);
   if (primary === undefined) return hold('RolesUnclear', `${here} does not report exactly one PRIMARY`);

@@ -1,4 +1,4 @@
-import { stating } from '../contract/advice.ts';
+import { withStatement } from '../contract/advice.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import type { Successor } from '../contract/evidence.ts';
 import { redisKeys } from '../contract/names.ts';
@@ -9,20 +9,20 @@ import { mayAct } from '../state/automation-switch.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { publishedHere } from '../state/published-parameter.ts';
-import { describeSuccessor, successorOf } from '../state/successor.ts';
-import type { Planned } from './pass.ts';
-import { whyOff } from './unsettled.ts';
+import { describeSuccessor, findSuccessor } from '../state/successor.ts';
+import type { PlannedPass } from './pass.ts';
+import { describeAutomationOff } from './unsettled.ts';
 
 /**
  * Returns the epoch to write to the key in this Region's cache, if another Region has published itself as the
  * successor.
  */
-export const epochToFenceWith = ({
+export const getFencingEpoch = ({
   observation,
   memory,
-}: Pick<Planned, 'observation' | 'memory'>): Epoch | undefined => {
+}: Pick<PlannedPass, 'observation' | 'memory'>): Epoch | undefined => {
   if (!mayFence(observation)) return undefined;
-  const successor = successorOf({ ...observation, memory });
+  const successor = findSuccessor({ ...observation, memory });
   return successor?.hearsay ? undefined : successor?.epoch;
 };
 
@@ -30,7 +30,7 @@ export const epochToFenceWith = ({
  * Whether this Region is the published primary, would fence itself for a successor, and cannot reach a Region that
  * could be one.
  */
-export const mayBeReplacedUnseen = (observation: Observation): boolean => {
+export const mayBeReplacedUndetected = (observation: Observation): boolean => {
   const { here, published } = observation;
   const isLeading =
     publishedHere(observation)?.primaryRegion === here && highestReadEpoch(observation)?.region === here;
@@ -44,17 +44,17 @@ const mayFence = ({ datastore, automation }: Observation): boolean =>
  * Returns the successor that must be paged, because this Region's cache may still accept writes and this pass will not
  * stop that.
  */
-export const successorToPage = ({ action, observation, assessed }: Planned): Successor | undefined => {
+export const successorToPage = ({ action, observation, assessed }: PlannedPass): Successor | undefined => {
   const { successor, separated } = assessed.evidence;
-  const isLeft = action.kind === 'settled' || (action.kind === 'hold' && action.reason !== 'RunAtWork');
+  const isUnresolved = action.kind === 'settled' || (action.kind === 'hold' && action.reason !== 'RunAtWork');
   const isWritable = hasWritableNode(observation) || valueIfAnswered(observation.touch)?.remote?.wrote === true;
   // The separation page has its own instructions.
-  const isTold = separated !== undefined && action.kind === 'settled';
-  return isLeft && isWritable && !isTold ? successor : undefined;
+  const isReported = separated !== undefined && action.kind === 'settled';
+  return isUnresolved && isWritable && !isReported ? successor : undefined;
 };
 
 /** The result of a pass. `announced` is the epoch in the key in this Region's cache. */
-interface Left {
+interface PassResult {
   readonly problems: readonly Problem[];
   readonly announced: Epoch | undefined;
 }
@@ -66,7 +66,7 @@ const symptoms: readonly ProblemName[] = ['RolesUnclear', 'Unconfirmed', 'Primar
  * Returns the problems of a pass. If this Region has or may have been replaced, the first problem tells the operator
  * what to do.
  */
-export const withSuccessor = (planned: Planned, { problems, announced }: Left): readonly Problem[] => {
+export const withSuccessor = (planned: PlannedPass, { problems, announced }: PassResult): readonly Problem[] => {
   const { observation, assessed } = planned;
   // A cache that is down may recover and accept writes, and a problem that was already paged would not be paged again
   // at that point.
@@ -80,26 +80,32 @@ export const withSuccessor = (planned: Planned, { problems, announced }: Left): 
     reason: 'RolesUnclear',
     detail: describeSuccessor(successor),
   };
-  const told = successor.hearsay ? onHearsay(observation, successor) : onPublication(observation, successor, announced);
-  return [{ ...symptom, ...told, requests: [], isMuted: false }, ...problems.filter((each) => each !== symptom)];
+  const guidance = successor.hearsay
+    ? adviseOnIndirectEvidence(observation, successor)
+    : adviseOnPublishedSuccessor(observation, successor, announced);
+  return [{ ...symptom, ...guidance, requests: [], isMuted: false }, ...problems.filter((each) => each !== symptom)];
 };
 
-type Told = Pick<Problem, 'todo' | 'facts'>;
+type Guidance = Pick<Problem, 'todo' | 'facts'>;
 
-const onPublication = (observation: Observation, { epoch }: Successor, announced: Epoch | undefined): Told => {
+const adviseOnPublishedSuccessor = (
+  observation: Observation,
+  { epoch }: Successor,
+  announced: Epoch | undefined,
+): Guidance => {
   const { here } = observation;
-  const { region: there } = epoch;
+  const { region: successorRegion } = epoch;
   const isMisleading = publishedHere(observation)?.primaryRegion === here;
   return {
-    todo: stating(
+    todo: withStatement(
       'StrayWrites',
-      `Keep writers away from ${here} and point them to ${there}. Only ${there} will keep its data.`,
+      `Keep writers away from ${here} and point them to ${successorRegion}. Only ${successorRegion} will keep its data.`,
     ),
     facts: [
-      `${there} was promoted after ${here}. When the two Regions reconnect, ${here} will resync from it and lose its own writes.`,
+      `${successorRegion} was promoted after ${here}. When the two Regions reconnect, ${here} will resync from it and lose its own writes.`,
       ...keyLines(observation, announced),
       ...(isMisleading ? [`The parameter in ${here} still points to ${here}.`] : []),
-      `Publish ${here} only if ${there} is permanently lost. See the runbook for the command.`,
+      `Publish ${here} only if ${successorRegion} is permanently lost. See the runbook for the command.`,
     ],
   };
 };
@@ -110,19 +116,24 @@ const keyLines = (observation: Observation, announced: Epoch | undefined): strin
   const key = `The key ${redisKeys.primary} in ${here}`;
   if (announced.region !== here)
     return [`${key} points to ${announced.region}, so clients that follow it do not write to ${here}.`];
-  return [`${key} still points to ${here}${mayAct(automation) ? '' : `, because ${whyOff(observation)}`}.`];
+  return [
+    `${key} still points to ${here}${mayAct(automation) ? '' : `, because ${describeAutomationOff(observation)}`}.`,
+  ];
 };
 
-const onHearsay = ({ here }: Observation, { epoch: { region: there }, hearsay }: Successor): Told => ({
-  todo: stating(
+const adviseOnIndirectEvidence = (
+  { here }: Observation,
+  { epoch: { region: successorRegion }, hearsay }: Successor,
+): Guidance => ({
+  todo: withStatement(
     'MayBePrimary',
-    `Find out whether ${there} is PRIMARY. If it is, keep writers away from ${here}, because only ${there} will keep its data.`,
-    there,
+    `Find out whether ${successorRegion} is PRIMARY. If it is, keep writers away from ${here}, because only ${successorRegion} will keep its data.`,
+    successorRegion,
   ),
   facts: [
     hearsay === 'key'
       ? `Clients that follow the key do not write to ${here}.`
       : `Writes to ${here} have not been stopped.`,
-    `If ${there} has not taken over or is permanently lost, follow the steps in the runbook.`,
+    `If ${successorRegion} has not taken over or is permanently lost, follow the steps in the runbook.`,
   ],
 });

@@ -1,11 +1,11 @@
 import type { Policy } from '../contract/policy.ts';
-import { afterDecline, isSeparationAsked, promotionProposed } from '../decision/approval.ts';
+import { applyRecentDecline, isSeparationRequested, proposePromotion } from '../decision/approval.ts';
 import { decide } from '../decision/decide.ts';
-import { guardTable, objections } from '../decision/guards.ts';
-import type { Assessed } from '../health/assessed.ts';
+import { findGuardViolations, guardTable } from '../decision/guards.ts';
+import type { PassAssessment } from '../health/assess-observation.ts';
 import { minuteMs } from '../shared/time.ts';
-import { isQuestionMoot } from '../state/claim.ts';
-import type { Observed, Retrigger } from './pass.ts';
+import { isApprovalObsolete } from '../state/claim.ts';
+import type { ObservedPass, Retrigger } from './pass.ts';
 
 /** Passes start a minute apart, or slightly less. */
 const earlyMs = 15_000;
@@ -35,13 +35,16 @@ interface Plan {
  * outage lasts, unless the automation switch forbids it or a run is in progress. A run that is only waiting for
  * approval does not block an automatic run.
  */
-export const planRetrigger = ({ observation, assessed, memory, isClaimed }: Observed, now: Date): Plan => {
+export const planRetrigger = ({ observation, assessed, memory, isClaimed }: ObservedPass, now: Date): Plan => {
   const { automation, datastore, incident } = observation;
-  const { seen, isReady } = outageIn(assessed, { policy: datastore.policy, downSince: memory?.downSince, now });
+  const { seen, isReady } = detectOutage(assessed, { policy: datastore.policy, downSince: memory?.downSince, now });
   const mayTakeOver =
-    incident.claim?.yielding === true && automation === 'auto' && isReady && !isSeparationAsked(incident.approval, now);
+    incident.claim?.yielding === true &&
+    automation === 'auto' &&
+    isReady &&
+    !isSeparationRequested(incident.approval, now);
   const isOn = automation !== 'off' && automation !== 'unreadable';
-  const mayStart = isOn && (!isClaimed || mayTakeOver || isQuestionMoot(incident));
+  const mayStart = isOn && (!isClaimed || mayTakeOver || isApprovalObsolete(incident));
   // A run in progress detects changes itself. When automation is turned back on, start a run immediately.
   const prospect =
     seen === 'seen' && (mayStart || !isOn) ? expectedDecision({ observation, assessed }, now) : undefined;
@@ -50,26 +53,26 @@ export const planRetrigger = ({ observation, assessed, memory, isClaimed }: Obse
 
 /** Describes what an automatic run would do now, and the guards that it would hit. */
 const expectedDecision = (
-  { observation, assessed: { evidence } }: Pick<Observed, 'observation' | 'assessed'>,
+  { observation, assessed: { evidence } }: Pick<ObservedPass, 'observation' | 'assessed'>,
   now: Date,
 ): string => {
   const { policy } = observation.datastore;
   const decision = decide(evidence, policy, now.getTime());
-  const { action, objections: against } = afterDecline(decision, {
+  const { action, objections: blockers } = applyRecentDecline(decision, {
     request: observation.incident.approval,
-    asks: promotionProposed(observation.name, { decision, evidence }),
+    asks: proposePromotion(observation.name, { decision, evidence }),
     trigger: evidence.trigger,
     badSince: evidence.badSince,
     seconds: policy.approval,
     now,
   });
-  return action === 'hold' ? action : [action, ...against.map(({ guard }) => guard)].join(' ');
+  return action === 'hold' ? action : [action, ...blockers.map(({ guard }) => guard)].join(' ');
 };
 
-type OutageSeen = 'seen' | 'not' | 'unknown';
+type OutageDetection = 'seen' | 'not' | 'unknown';
 
-interface Sighting {
-  readonly outage: OutageSeen;
+interface OutageObservation {
+  readonly outage: OutageDetection;
   readonly mayStart: boolean;
   readonly isReady: boolean;
   readonly prospect?: string | undefined;
@@ -80,7 +83,7 @@ interface Sighting {
  * Schedules runs with exponential backoff, which is reset only by a check that shows that the outage has ended.
  * `prospect` is what a run would do now. If it changes to anything other than a hold, the delay drops back to a minute.
  */
-export const retrigger = (before: Retrigger | undefined, observed: Sighting): Plan => {
+export const retrigger = (before: Retrigger | undefined, observed: OutageObservation): Plan => {
   const { outage, mayStart, isReady, prospect = before?.prospect, now } = observed;
   if (outage === 'not') return { start: false, memory: { attempts: 0 } };
   const { attempts = 0, downSince = now.toISOString(), lastAttemptAt } = before ?? {};
@@ -91,11 +94,11 @@ export const retrigger = (before: Retrigger | undefined, observed: Sighting): Pl
   // An attempt with a future timestamp is invalid, and must not suppress new runs.
   const start = outage === 'seen' && mayStart && (sinceMs >= pauseMs || sinceMs < -minuteMs);
   // A changed prospect counts as new until a run is started for it.
-  const noted = isNew && !start ? before?.prospect : prospect;
+  const storedProspect = isNew && !start ? before?.prospect : prospect;
   const runs = start
     ? { attempts: attempts + 1, lastAttemptAt: now.toISOString() }
     : { attempts, ...(lastAttemptAt && { lastAttemptAt }) };
-  return { start, memory: { downSince, ...runs, ...(noted && { prospect: noted }) } };
+  return { start, memory: { downSince, ...runs, ...(storedProspect && { prospect: storedProspect }) } };
 };
 
 /**
@@ -105,20 +108,20 @@ export const retrigger = (before: Retrigger | undefined, observed: Sighting): Pl
  *
  * `isReady` means that nothing blocks a promotion, apart from guards that a run would wait for.
  */
-export const outageIn = (
-  { evidence, situation }: Assessed,
+export const detectOutage = (
+  { evidence, situation }: PassAssessment,
   { policy, downSince, now }: { policy: Policy; downSince: string | undefined; now: Date },
-): { readonly seen: OutageSeen; readonly isReady: boolean } => {
+): { readonly seen: OutageDetection; readonly isReady: boolean } => {
   const isTarget = evidence.roles.here === 'SECONDARY';
   const isOver = situation.name === 'separated' || situation.availability.state === 'served';
   if (isOver || evidence.roles.here === 'PRIMARY') return { seen: 'not', isReady: false };
   const at = now.getTime();
-  const against = objections(evidence, policy, at).filter(
+  const blockers = findGuardViolations(evidence, policy, at).filter(
     // A run may find more confirmations than this pass.
     ({ guard }) => guard !== 'TooFewConfirmations' && !guardTable[guard].waitWhile?.(evidence, policy, at),
   );
   const downMs = downSince === undefined ? 0 : at - Date.parse(downSince);
-  const isShown = evidence.badSince !== undefined && situation.availability.state === 'unserved';
-  const isSeen = isTarget && (isShown || downMs >= policy.persistence * 1000);
-  return { seen: isSeen ? 'seen' : 'unknown', isReady: isTarget && against.length === 0 };
+  const isConfirmed = evidence.badSince !== undefined && situation.availability.state === 'unserved';
+  const isSeen = isTarget && (isConfirmed || downMs >= policy.persistence * 1000);
+  return { seen: isSeen ? 'seen' : 'unknown', isReady: isTarget && blockers.length === 0 };
 };

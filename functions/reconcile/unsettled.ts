@@ -8,7 +8,7 @@ import { isProblemName, type Problem } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { minuteMs } from '../shared/time.ts';
-import { describeSwitch, inForceOf } from '../state/automation-switch.ts';
+import { describeSwitch, observedAutomation } from '../state/automation-switch.ts';
 import type { Observation } from '../state/observation.ts';
 import type { Hold, Notice, ReconcileAction } from './action.ts';
 
@@ -38,11 +38,11 @@ export const forbiddenDifference = (
   const isNew = incident.epoch === undefined && (kind === 'first' || kind === 'copy');
   return {
     reason: 'AutomationOff',
-    detail: `${undone}, but ${whyOff(observation)}`,
+    detail: `${undone}, but ${describeAutomationOff(observation)}`,
     ...(isNew && automation === datastore.policy.automation && { isDaily: true }),
     // A run that has just ended may have changed the DNS record after it was read.
     afterMs: automation === 'unreadable' || kind === 'settled' ? transientMs : 0,
-    commands: switchOn(observation),
+    commands: resumeAutomationCommands(observation),
     requests: kind === 'copy' || kind === 'settled' ? [] : [runRequest(observation)],
   };
 };
@@ -56,15 +56,15 @@ export const failedDifference = (observation: Observation, error: Error): Proble
   if (error instanceof SwitchedOff) return { reason: 'AutomationOff', detail, afterMs: transientMs };
   // A call that timed out or found Route 53 busy may succeed next time.
   const first = reason === 'RecordNotChanged' && cause instanceof Error ? cause.name : reason;
-  const mayPass = first === 'TimeoutError' || first === 'RecordBusy';
+  const isTransient = first === 'TimeoutError' || first === 'RecordBusy';
   // Only the epoch next to the DNS record is out of date, and no client reads it. A denial is still reported, because
   // it would also block the next failover.
-  if (reason === 'RecordNotChanged' && !first.startsWith('AccessDenied') && doesRecordLeadHere(observation))
+  if (reason === 'RecordNotChanged' && !first.startsWith('AccessDenied') && doesRecordPointHere(observation))
     return undefined;
   // The end-of-outage page waits for the page about the DNS record, so in that case the second failure is enough.
   const { outage } = observation.incident;
   const isAwaited = reason === 'RecordNotChanged' && outage !== undefined && pagesSinceEnd(outage).length > 0;
-  const failed = { detail, isDaily: false, ...(mayPass && { afterMs: isAwaited ? minuteMs / 2 : transientMs }) };
+  const failed = { detail, isDaily: false, ...(isTransient && { afterMs: isAwaited ? minuteMs / 2 : transientMs }) };
   if (!isProblemName(reason)) return { ...failed, reason: 'ReconcileFailed', error: reason };
   // Regions are deployed one at a time. The published cluster may be lost, which only an operator can determine.
   return reason === 'DeploymentsDiffer'
@@ -72,22 +72,27 @@ export const failedDifference = (observation: Observation, error: Error): Proble
     : { ...failed, reason };
 };
 
-const doesRecordLeadHere = ({ datastore: { dns }, touch, member }: Observation): boolean => {
+const doesRecordPointHere = ({ datastore: { dns }, touch, member }: Observation): boolean => {
   const cname = valueIfAnswered(touch)?.names?.find(({ name }) => dns !== 'none' && name === dns.record)?.cname;
   const { configuration, primary } = { ...valueIfAnswered(member) };
   return cname !== undefined && normalizeHost(cname) === (configuration ?? primary);
 };
 
 /** Describes what forbids automatic changes: the configuration or the automation switch. */
-export const whyOff = (observation: Observation): string =>
+export const describeAutomationOff = (observation: Observation): string =>
   observation.automation === observation.datastore.policy.automation
     ? `failover.config.ts sets automation to ${observation.automation}`
-    : `the automation switch is ${describeSwitch(inForceOf(observation))}`;
+    : `the automation switch is ${describeSwitch(observedAutomation(observation))}`;
 
 /**
  * Returns the command that deletes the automation switch. There is none if the configuration itself specifies `off`.
  */
-export const switchOn = ({ name, here, datastore, automation }: Observation): NonNullable<Page['commands']> => {
+export const resumeAutomationCommands = ({
+  name,
+  here,
+  datastore,
+  automation,
+}: Observation): NonNullable<Page['commands']> => {
   const command = advice`${aws('ssm delete-parameter')} --region ${here} --name ${switchName(name)}`;
   return automation === datastore.policy.automation
     ? []
@@ -104,11 +109,11 @@ export const switchOn = ({ name, here, datastore, automation }: Observation): No
 export const runRequest = ({ name, here, groups }: Observation, run?: Hold['byRun']): PageRequest => {
   const { region = here, override = [] } = run ?? {};
   const input = { datastore: name, ...(override.length > 0 && { override }) };
-  const isDark = groups.get(region)?.outcome === 'dark';
+  const isUnreachable = groups.get(region)?.outcome === 'dark';
   return {
-    why: `If ${region} is the primary that clients should use${isDark ? ', once it responds' : ''}`,
+    why: `If ${region} is the primary that clients should use${isUnreachable ? ', once it responds' : ''}`,
     purpose: 'PointClients',
-    condition: isDark ? 'once' : 'if',
+    condition: isUnreachable ? 'once' : 'if',
     region,
     input,
   };

@@ -1,17 +1,17 @@
-import { darkMembers } from '../decision/assess.ts';
-import { isCallOpen, newestIntent } from '../decision/promoted.ts';
+import { listUnreachableMembers } from '../decision/assess.ts';
+import { isCallOpen, latestIntent } from '../decision/promoted.ts';
 import { hasWritableNode } from '../decision/replication.ts';
 import { awaitedRegion } from '../health/demotion.ts';
-import { detailOf, pagedProblems } from '../problems/memory.ts';
+import { getAlertDetail, pagedProblems } from '../problems/memory.ts';
 import type { Problem, ProblemName } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { dateOf, minuteMs } from '../shared/time.ts';
+import { formatDateTime, minuteMs } from '../shared/time.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
+import { acceptsWrites, localShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { localShards, takesWrites } from '../state/own-region.ts';
 import { highestPublished, publishedHere } from '../state/published-parameter.ts';
-import { standsAlone } from '../state/roles.ts';
-import type { Planned } from './pass.ts';
+import { isLocalStandalone } from '../state/roles.ts';
+import type { PlannedPass } from './pass.ts';
 
 /*
  * Detects clusters that acknowledge writes that ElastiCache may discard. Their clients see no errors, so only a page
@@ -20,13 +20,13 @@ import type { Planned } from './pass.ts';
  */
 
 /** Detects that the API reports this Region as a secondary while its nodes still accept writes. */
-export const notDemoted = (planned: Planned): Problem | undefined => {
+export const notDemoted = (planned: PlannedPass): Problem | undefined => {
   const { observation, assessed } = planned;
   const { here, demotions } = observation;
   const { primary = 'the primary', here: role } = assessed.evidence.roles;
-  const { writable = [], isDone = isCopy(observation) } = valueIfAnswered(demotions?.get(here)) ?? {};
-  if (isDone || role === 'PRIMARY' || standsAlone(observation)) return undefined;
-  if (writable.length === 0) return asPaged(planned, 'NotDemoted');
+  const { writable = [], isDone = isReadOnlyReplica(observation) } = valueIfAnswered(demotions?.get(here)) ?? {};
+  if (isDone || role === 'PRIMARY' || isLocalStandalone(observation)) return undefined;
+  if (writable.length === 0) return keepIfPaged(planned, 'NotDemoted');
   const what = writable.length < shardCount(observation) ? `shard ${writable.join(', ')}` : 'the cache';
   return {
     reason: 'NotDemoted',
@@ -41,22 +41,22 @@ export const notDemoted = (planned: Planned): Problem | undefined => {
 
 const shardCount = ({ member }: Observation): number => Math.max(1, valueIfAnswered(member)?.shards.length ?? 1);
 
-const isCopy = (observation: Observation): boolean =>
+const isReadOnlyReplica = (observation: Observation): boolean =>
   localShards(observation.touch).filter(({ role }) => role !== 'unknown').length >= shardCount(observation) &&
   !hasWritableNode(observation);
 
 /** Detects that the published primary accepts writes while another Region is or may be being promoted. */
-export const promotionPending = (planned: Planned): Problem | undefined => {
+export const promotionPending = (planned: PlannedPass): Problem | undefined => {
   const { here, groups, incident } = planned.observation;
   const status = valueIfAnswered(groups.get(here))?.status;
-  if (status === undefined) return asPaged(planned, 'PromotionPending');
+  if (status === undefined) return keepIfPaged(planned, 'PromotionPending');
   const { roles } = planned.assessed.evidence;
   const isPublished = highestPublished(planned.observation)?.primaryRegion === here;
   const isUnmoved =
-    roles.here === 'PRIMARY' ? isPublished && !isOwnChange(planned) : isCallOpen(newestIntent(incident));
+    roles.here === 'PRIMARY' ? isPublished && !isOwnChange(planned) : isCallOpen(latestIntent(incident));
   if (status !== 'modifying' || !isUnmoved) return undefined;
-  const found = roles.here === 'PRIMARY' ? unseenChange(planned) : endedPause(planned.observation);
-  return found ?? asPaged(planned, 'PromotionPending');
+  const found = roles.here === 'PRIMARY' ? unexplainedChange(planned) : endedPause(planned.observation);
+  return found ?? keepIfPaged(planned, 'PromotionPending');
 };
 
 /**
@@ -67,7 +67,7 @@ const endedPause = ({ here, incident: { intent }, touch, readFrom }: Observation
   intent?.fence && readFrom > Date.parse(intent.calledAt) && valueIfAnswered(touch)?.remote?.wrote
     ? {
         reason: 'PromotionPending',
-        detail: `the switchover to ${here} was requested at ${dateOf(intent.calledAt)} and has not finished, but ${intent.from} is accepting writes again`,
+        detail: `the switchover to ${here} was requested at ${formatDateTime(intent.calledAt)} and has not finished, but ${intent.from} is accepting writes again`,
         todo: 'Stop the writers until the primary has moved, or keep a copy of what they write.',
       }
     : undefined;
@@ -76,16 +76,16 @@ const endedPause = ({ here, incident: { intent }, touch, readFrom }: Observation
  * The API does not report what kind of change is in progress. Only the Region being promoted knows, so an unresponsive
  * Region is reason enough to page.
  */
-const unseenChange = ({ observation, memory }: Planned): Problem | undefined => {
+const unexplainedChange = ({ observation, memory }: PlannedPass): Problem | undefined => {
   const { here, groups, readAt } = observation;
-  const silent = darkMembers(observation).filter(
+  const unresponsive = listUnreachableMembers(observation).filter(
     (region) => groups.get(region)?.outcome === 'dark' && region !== awaitedRegion(observation),
   );
   // A Region that has read its successor's epoch pages `RolesUnclear` instead.
-  if (silent.length === 0 || !takesWrites(observation) || highestReadEpoch(observation)?.region !== here)
+  if (unresponsive.length === 0 || !acceptsWrites(observation) || highestReadEpoch(observation)?.region !== here)
     return undefined;
-  const since = dateOf(memory?.changingSince ?? readAt);
-  const detail = `the Global Datastore has been modifying since ${since}, and ${here} cannot reach ${silent.join(' or ')} to check whether it is being promoted`;
+  const since = formatDateTime(memory?.changingSince ?? readAt);
+  const detail = `the Global Datastore has been modifying since ${since}, and ${here} cannot reach ${unresponsive.join(' or ')} to check whether it is being promoted`;
   return { reason: 'PromotionPending', detail };
 };
 
@@ -96,13 +96,13 @@ const seenWithinMs = 2 * minuteMs;
  * Whether the current change is the one that made this Region the primary. The status stays `modifying` for minutes
  * afterwards.
  */
-const isOwnChange = ({ observation: { incident, readAt }, memory }: Planned): boolean => {
+const isOwnChange = ({ observation: { incident, readAt }, memory }: PlannedPass): boolean => {
   const { intent } = incident;
   if (!intent || intent.kind === 'first') return false;
   return (memory?.changingSince ?? readAt) < Date.parse(intent.publishedAt ?? intent.calledAt) + seenWithinMs;
 };
 
-const asPaged = ({ memory }: Planned, reason: ProblemName): Problem | undefined => {
+const keepIfPaged = ({ memory }: PlannedPass, reason: ProblemName): Problem | undefined => {
   const paged = pagedProblems(memory?.standing).find((one) => one.reason === reason && one.detail !== undefined);
-  return paged && { reason, detail: detailOf(paged) };
+  return paged && { reason, detail: getAlertDetail(paged) };
 };

@@ -1,29 +1,29 @@
-import { stating } from '../contract/advice.ts';
+import { withStatement } from '../contract/advice.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import type { Region } from '../contract/region.ts';
 import type { Announcement } from '../contract/touch.ts';
 import type { Problem } from '../problems/problem.ts';
-import { whyUnannounced } from '../publication/announcement.ts';
+import { findAnnouncementProblem } from '../publication/announcement.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import { mayAct } from '../state/automation-switch.ts';
 import type { Observation } from '../state/observation.ts';
 import { highestPublished, unreadParameters } from '../state/published-parameter.ts';
-import { standsAlone } from '../state/roles.ts';
+import { isLocalStandalone } from '../state/roles.ts';
 import type { PlanInput } from './action.ts';
 import { isUndisputed } from './plan-primary.ts';
 
 /** Whether this Region, which is published and accepts writes, may overwrite a key that points to another Region. */
 export const mayOverruleKey = (input: PlanInput): boolean =>
   mayAct(input.observation.automation) &&
-  doMembersAnswer(input.observation) &&
+  doMembersRespond(input.observation) &&
   (isUndisputed(input) || isLastMember(input));
 
 /**
  * A Region that has left the Global Datastore may no longer be able to describe it. Its parameter shows whether it is
  * published.
  */
-const doMembersAnswer = (observation: Observation): boolean =>
+const doMembersRespond = (observation: Observation): boolean =>
   [...observation.groups].every(([region, { outcome }]) =>
     hasLeft(observation, region) ? !unreadParameters(observation).includes(region) : outcome === 'answered',
   );
@@ -39,15 +39,18 @@ const isLastMember = ({ observation, assessed }: PlanInput): boolean => {
  * that cluster accepts their writes, so clients do not notice. This may be intentional, so it is never corrected
  * automatically.
  */
-export const keyOfSeparated = (observation: Observation, announcement: Announcement): Problem | undefined => {
+export const findKeyToSeparatedCluster = (
+  observation: Observation,
+  announcement: Announcement,
+): Problem | undefined => {
   const { epoch } = announcement;
   const published = highestPublished(observation)?.epoch;
   if (!epoch || !published || !outranks(epoch, published) || !hasLeft(observation, epoch.region)) return undefined;
   const [left, primary] = [epoch.region, published.region];
   return {
     reason: 'PrimaryNotAnnounced',
-    detail: `${whyUnannounced(announcement, published)}, and ${left} has left the Global Datastore`,
-    todo: stating(
+    detail: `${findAnnouncementProblem(announcement, published)}, and ${left} has left the Global Datastore`,
+    todo: withStatement(
       'StrayWrites',
       `Clients that follow the key may be writing to ${left}. To keep them there, publish ${left} as separated. Otherwise, set the key in ${observation.here} to ${primary}, as described in the runbook.`,
     ),
@@ -65,7 +68,7 @@ const outranks = (epoch: Epoch, published: Epoch): boolean =>
 
 const hasLeft = (observation: Observation, region: Region): boolean => {
   const { here, groups, datastore } = observation;
-  if (region === here) return standsAlone(observation);
+  if (region === here) return isLocalStandalone(observation);
   const members = valueIfAnswered(groups.get(here))?.members;
   return region in datastore.replicationGroups && members?.every((each) => each.region !== region) === true;
 };

@@ -39,7 +39,7 @@ const readKey = async (node: CacheConnection): Promise<Announcement | undefined>
 };
 
 /** Whether the key exists on this shard, regardless of its value. */
-export const holdsAnnouncement = (node: CacheConnection): Promise<boolean> =>
+export const hasAnnouncementKey = (node: CacheConnection): Promise<boolean> =>
   readValue(node, redisKeys.primary).then(
     (value) => value !== null,
     () => false,

@@ -4,9 +4,9 @@ import { AbstractConnector, Redis } from 'ioredis';
 import type { Target } from '../contract/touch.ts';
 import type { Node } from '../middleware/cache-network.ts';
 import type { GuardedConnection } from './garbled-values.ts';
-import { full } from './handshake.ts';
+import { maxClientsPattern } from './handshake.ts';
 import { ReplyGuard } from './reply-guard.ts';
-import { within } from './within.ts';
+import { within } from './timeout.ts';
 
 /**
  * Creates an ioredis client with all automatic behaviour disabled: no retries, queueing, reconnection or implicit
@@ -14,30 +14,30 @@ import { within } from './within.ts';
  */
 export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target; deadlineMs: number }) => {
   const guard = new ReplyGuard();
-  const client = new Redis(optionsOf(node, { target, guard }));
+  const client = new Redis(buildOptions(node, { target, guard }));
   // A failed call only reports that the connection closed. This event provides the cause.
-  let why: Error | undefined;
+  let closeCause: Error | undefined;
   client.on('error', (error: Error) => {
-    why ??= error;
+    closeCause ??= error;
   });
   // A server with too many clients sends an error and closes the connection, possibly before any command is sent.
   // ioredis drops this message, because it does not belong to a command.
   client.once('connect', () => {
     client.stream.once('data', (chunk: Buffer) => {
-      const [, refusal] = full.exec(chunk.toString()) ?? [];
-      if (refusal !== undefined) why = Object.assign(new Error(refusal), { name: 'ReplyError' });
+      const [, refusal] = maxClientsPattern.exec(chunk.toString()) ?? [];
+      if (refusal !== undefined) closeCause = Object.assign(new Error(refusal), { name: 'ReplyError' });
     });
   });
-  const explained = (error: unknown): never => {
-    throw withoutSecrets(error, { why, password: target.credentials?.password });
+  const rethrowSanitised = (error: unknown): never => {
+    throw withoutSecrets(error, { why: closeCause, password: target.credentials?.password });
   };
 
   const connection: GuardedConnection & { ready: () => Promise<void> } = {
-    ready: () => client.connect().catch(explained),
+    ready: () => client.connect().catch(rethrowSanitised),
     call: (command, ...args) => {
       guard.ask(command === 'GET' ? String(args[0]) : undefined);
       sendTogether(client.stream);
-      return within(deadlineMs, command, client.call(command, ...args).catch(explained));
+      return within(deadlineMs, command, client.call(command, ...args).catch(rethrowSanitised));
     },
     close: () => client.disconnect(),
     largeKey: () => guard.largeKey,
@@ -51,10 +51,12 @@ const sendTogether = (stream: net.Socket): void => {
   process.nextTick(() => stream.uncork());
 };
 
-const optionsOf = ({ host, port, servername }: Node, { target, guard }: { target: Target; guard: ReplyGuard }) => {
+const buildOptions = ({ host, port, servername }: Node, { target, guard }: { target: Target; guard: ReplyGuard }) => {
   const { tls, ca } = target;
   // A certificate is verified against a host name, never against an IP address.
-  const secure = tls && { tls: { ...(net.isIP(servername) === 0 && { servername }), secureContext: trusting(ca) } };
+  const secure = tls && {
+    tls: { ...(net.isIP(servername) === 0 && { servername }), secureContext: getSecureContext(ca) },
+  };
   return {
     ...secure,
     Connector: guardedConnector({ host, port, ...secure }, guard),
@@ -72,7 +74,7 @@ const optionsOf = ({ host, port, servername }: Node, { target, guard }: { target
   } as const;
 };
 
-let trusted: { readonly ca: string | undefined; readonly context: SecureContext } | undefined;
+let cachedContext: { readonly ca: string | undefined; readonly context: SecureContext } | undefined;
 
 /**
  * Node 24 would add a post-quantum key to each handshake, which costs about 50% more CPU time. These are the default
@@ -81,9 +83,10 @@ let trusted: { readonly ca: string | undefined; readonly context: SecureContext 
 const ecdhCurve = 'X25519:P-256:P-384:P-521';
 
 /** All connections share one context, because the certificate authorities are reloaded for each new context. */
-const trusting = (ca: string | undefined): SecureContext => {
-  if (!trusted || trusted.ca !== ca) trusted = { ca, context: createSecureContext({ ecdhCurve, ...(ca && { ca }) }) };
-  return trusted.context;
+const getSecureContext = (ca: string | undefined): SecureContext => {
+  if (!cachedContext || cachedContext.ca !== ca)
+    cachedContext = { ca, context: createSecureContext({ ecdhCurve, ...(ca && { ca }) }) };
+  return cachedContext.context;
 };
 
 /**
@@ -92,9 +95,9 @@ const trusting = (ca: string | undefined): SecureContext => {
  */
 const withoutSecrets = (
   error: unknown,
-  { why, password }: { why: Error | undefined; password: string | undefined },
+  { why: closeCause, password }: { why: Error | undefined; password: string | undefined },
 ): Error => {
-  const { name, message, code } = Object(Object(error).name === 'ReplyError' ? error : (why ?? error));
+  const { name, message, code } = Object(Object(error).name === 'ReplyError' ? error : (closeCause ?? error));
   const text = password ? String(message).replaceAll(password, '[redacted]') : String(message);
   return Object.assign(new Error(text), { name: String(name), ...(code !== undefined && { code }) });
 };
@@ -122,7 +125,7 @@ const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuar
       stream.once('error', (error) => {
         this.firstError = error;
       });
-      watch(stream, guard);
+      guardStream(stream, guard);
       return stream;
     }
   };
@@ -130,17 +133,17 @@ const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuar
 /** How long a closed connection may take to shut down gracefully, in milliseconds. */
 const disconnectTimeoutMs = 1;
 
-const unreadable = (problem: string): Error =>
+const unreadableReplyError = (problem: string): Error =>
   Object.assign(new Error(`the server at this address is not a cache: ${problem}`), { name: 'UnreadableReply' });
 
 /** Checks the data before any listener receives it, because a listener may throw on it or buffer it. */
-const watch = (stream: net.Socket, guard: ReplyGuard): void => {
+const guardStream = (stream: net.Socket, guard: ReplyGuard): void => {
   const push = stream.push.bind(stream);
   stream.push = (chunk: Buffer | null, encoding) => {
     const problem = chunk === null ? undefined : guard.check(chunk);
     if (guard.largeKey !== undefined) stream.destroy();
     else if (problem === undefined) return push(chunk, encoding);
-    else stream.destroy(unreadable(problem));
+    else stream.destroy(unreadableReplyError(problem));
     return false;
   };
 };

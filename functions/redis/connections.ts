@@ -1,9 +1,9 @@
 import type { Target } from '../contract/touch.ts';
 import type { CacheConnection, CacheNetwork, Node } from '../middleware/cache-network.ts';
 import type { Clock } from '../ports.ts';
-import { watchWait } from './within.ts';
+import { trackWait } from './timeout.ts';
 
-export interface Surroundings {
+export interface ConnectionContext {
   readonly network: CacheNetwork;
   readonly clock: Clock;
 }
@@ -26,7 +26,7 @@ export class TooSlow extends Error {
 }
 
 /** The number of connections that are started before the thread processes responses again. */
-const atOnce = 10;
+const connectBatchSize = 10;
 
 export type Open = (node: Node, target: Target) => Promise<CacheConnection>;
 
@@ -34,21 +34,21 @@ export type Open = (node: Node, target: Target) => Promise<CacheConnection>;
  * Runs one part of a request, and rejects in the same way as `withPartTimeout`. Every connection that the part opens is
  * closed, even if it is established late, so that no connection outlives the request.
  */
-export const withConnections = async <T>(surroundings: Surroundings, work: (open: Open) => Promise<T>): Promise<T> => {
-  const { network } = surroundings;
+export const withConnections = async <T>(context: ConnectionContext, work: (open: Open) => Promise<T>): Promise<T> => {
+  const { network } = context;
   const opened = new Set<CacheConnection>();
-  let over = false;
+  let isFinished = false;
   let nextBatch = Promise.resolve();
-  let asked = 0;
+  let requested = 0;
   const open: Open = async (node, target) => {
     // If all connections started together, they would all finish together: none before the deadline, and each using
     // memory until then.
-    asked += 1;
-    if (asked % atOnce === 0) nextBatch = nextBatch.then(network.thread?.caughtUp);
+    requested += 1;
+    if (requested % connectBatchSize === 0) nextBatch = nextBatch.then(network.thread?.caughtUp);
     await nextBatch;
-    if (over) throw new TooSlow();
+    if (isFinished) throw new TooSlow();
     const connection = await network.open(node, target);
-    if (over) connection.close();
+    if (isFinished) connection.close();
     else opened.add(connection);
     return {
       call: (...command) => connection.call(...command),
@@ -57,21 +57,21 @@ export const withConnections = async <T>(surroundings: Surroundings, work: (open
   };
 
   try {
-    return await inTime(surroundings, work(open));
+    return await withPartTimeout(context, work(open));
   } finally {
-    over = true;
+    isFinished = true;
     for (const connection of opened) connection.close();
     opened.clear();
   }
 };
 
 /** Rejects with a `TimeoutError` after `partMs` of waiting, or with `TooSlow` after `maxPartMs` in total. */
-export const inTime = async <T>({ network, clock }: Surroundings, work: Promise<T>): Promise<T> => {
+export const withPartTimeout = async <T>({ network, clock }: ConnectionContext, work: Promise<T>): Promise<T> => {
   const done = work.then((value) => ({ value }));
   for (let waitMs = partMs, spentMs = 0; waitMs > 0; ) {
     const sleepMs = Math.min(waitMs, maxPartMs - spentMs);
     if (sleepMs === 0) throw new TooSlow();
-    const leftMs = watchWait(network.thread, sleepMs);
+    const leftMs = trackWait(network.thread, sleepMs);
     const result = await Promise.race([done, clock.sleep(sleepMs)]);
     if (result) return result.value;
     spentMs += sleepMs;

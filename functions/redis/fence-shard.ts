@@ -1,8 +1,8 @@
 import type { FencedShard, FenceRequest } from '../contract/fence.ts';
 import { redisKeys } from '../contract/names.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
-import { cacheFailureOf } from '../shared/redis-errors.ts';
-import { replicationOfInfo } from '../shared/replication-info.ts';
+import { classifyCacheFailure } from '../shared/redis-errors.ts';
+import { parseReplicationInfo } from '../shared/replication-info.ts';
 import { readValue } from './garbled-values.ts';
 
 /** The TTL of a marker. It outlives the longest promotion, and the marker is deleted when the fence is lowered. */
@@ -10,7 +10,7 @@ const markTtlMs = 3_900_000;
 /** The TTL of a marker that only measures replication lag. */
 const trialTtlMs = 10_000;
 
-interface Order extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
+interface FenceCommand extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
   /** How long to pause writes from now, in milliseconds. */
   readonly leaseMs: number;
 }
@@ -21,36 +21,36 @@ interface Order extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
  */
 export const fenceShard = async (
   node: CacheConnection,
-  { tag, order, codeOf }: { tag: string; order: Order; codeOf: (error: unknown) => string },
+  { tag, order, codeOf }: { tag: string; order: FenceCommand; codeOf: (error: unknown) => string },
 ): Promise<FencedShard> => {
-  const done = await acts[order.act](node, tag, order).catch((error: unknown) => ({ refusal: codeOf(error) }));
+  const done = await actions[order.act](node, tag, order).catch((error: unknown) => ({ refusal: codeOf(error) }));
   const [server, replication, persistence, found] = await Promise.all([
     node.call('INFO', 'server'),
     node.call('INFO', 'replication'),
     order.count ? node.call('INFO', 'persistence') : '',
     readMark(node, tag, order).catch((error: unknown) => {
       // While a node is loading data from its new primary, it reports its role but cannot read the marker.
-      if (order.act !== 'renew' || cacheFailureOf(error).refusal !== 'LOADING') throw error;
+      if (order.act !== 'renew' || classifyCacheFailure(error).refusal !== 'LOADING') throw error;
       return { marked: false };
     }),
   ]);
-  const { role, offset } = replicationOfInfo(String(replication));
+  const { role, offset } = parseReplicationInfo(String(replication));
   return {
     shard: tag,
     role,
     ...found,
-    ...identityOf(String(server)),
+    ...parseIdentity(String(server)),
     ...(offset && { position: offset.position }),
-    ...changesOf(String(persistence)),
+    ...parseChanges(String(persistence)),
     ...done,
   };
 };
 
 /** Resolves to any response members in addition to the node's state. */
-type Act = (
+type FenceAction = (
   node: CacheConnection,
   tag: string,
-  order: Order,
+  order: FenceCommand,
 ) => Promise<Pick<FencedShard, 'changesBefore'> | undefined>;
 
 const pause = (leaseMs: number) => ['CLIENT', 'PAUSE', leaseMs, 'WRITE'] as const;
@@ -59,13 +59,16 @@ const pause = (leaseMs: number) => ['CLIENT', 'PAUSE', leaseMs, 'WRITE'] as cons
  * Runs the commands in one transaction, atomically and with no other client's commands in between. Resolves to their
  * replies, or rejects with the first error.
  */
-const together = async (node: CacheConnection, commands: readonly (readonly [string, ...(string | number)[]])[]) => {
-  const [, ...answers] = await Promise.all([
+const runTransaction = async (
+  node: CacheConnection,
+  commands: readonly (readonly [string, ...(string | number)[]])[],
+) => {
+  const [, ...results] = await Promise.all([
     node.call('MULTI'),
     ...commands.map(([name, ...args]) => node.call(name, ...args)),
     node.call('EXEC'),
   ]);
-  const replies: readonly unknown[] = [answers.at(-1)].flat();
+  const replies: readonly unknown[] = [results.at(-1)].flat();
   const failed = replies.find((reply) => reply instanceof Error);
   if (failed) throw failed;
   return replies;
@@ -76,19 +79,19 @@ const pluggedValue = (mark: string): string => `${mark}/plug`;
 const readMark = async (
   node: CacheConnection,
   tag: string,
-  { mark }: Order,
+  { mark }: FenceCommand,
 ): Promise<Pick<FencedShard, 'marked' | 'plugged'>> => {
   const value = await readValue(node, redisKeys.fence(tag, mark));
   return value === pluggedValue(mark) ? { marked: true, plugged: true } : { marked: value === mark };
 };
 
-const isOurs = async (node: CacheConnection, tag: string, order: Order): Promise<boolean> =>
+const isOurs = async (node: CacheConnection, tag: string, order: FenceCommand): Promise<boolean> =>
   (await readMark(node, tag, order)).marked;
 
-const roleOf = async (node: CacheConnection): Promise<FencedShard['role']> =>
-  replicationOfInfo(String(await node.call('INFO', 'replication'))).role;
+const readRole = async (node: CacheConnection): Promise<FencedShard['role']> =>
+  parseReplicationInfo(String(await node.call('INFO', 'replication'))).role;
 
-const acts: Readonly<Record<FenceRequest['act'], Act>> = {
+const actions: Readonly<Record<FenceRequest['act'], FenceAction>> = {
   try: async (node, tag, { mark }) => {
     // If the server queues the command, the user has permission to run it. DISCARD then drops it without any effect.
     await Promise.all([node.call('MULTI'), node.call(...pause(1)), node.call('DISCARD')]);
@@ -96,13 +99,14 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
   },
 
   raise: async (node, tag, { mark, leaseMs }) => {
-    if (leaseMs > 0) await together(node, [['SET', redisKeys.fence(tag, mark), mark, 'PX', markTtlMs], pause(leaseMs)]);
+    if (leaseMs > 0)
+      await runTransaction(node, [['SET', redisKeys.fence(tag, mark), mark, 'PX', markTtlMs], pause(leaseMs)]);
   },
 
   renew: async (node, tag, order) => {
     // Writes that are waiting on this node get READONLY, so its clients move on, and the node resumes replicating. The
     // marker is not checked, because it cannot be read while the node is loading data from its new primary.
-    if ((await roleOf(node)) === 'slave') await node.call('CLIENT', 'UNPAUSE');
+    if ((await readRole(node)) === 'slave') await node.call('CLIENT', 'UNPAUSE');
     else if (order.leaseMs > 0 && (await isOurs(node, tag, order))) await node.call(...pause(order.leaseMs));
   },
 
@@ -117,7 +121,7 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
   hold: async (node, tag, order) => {
     if (!(await isOurs(node, tag, order))) return;
     // A node that someone has promoted must accept writes.
-    if ((await roleOf(node)) !== 'slave') await node.call('CLIENT', 'UNPAUSE');
+    if ((await readRole(node)) !== 'slave') await node.call('CLIENT', 'UNPAUSE');
     else if (order.leaseMs > 0) await node.call(...pause(order.leaseMs));
   },
 
@@ -134,27 +138,29 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
     // rejected.
     const [, [before]] = await Promise.all([
       node.call('CLIENT', 'UNPAUSE'),
-      together(node, [['INFO', 'persistence'], write, pause(leaseMs)]),
+      runTransaction(node, [['INFO', 'persistence'], write, pause(leaseMs)]),
       node.call(...pause(leaseMs)),
     ]);
-    const { changes } = changesOf(String(before));
+    const { changes } = parseChanges(String(before));
     return changes && { changesBefore: changes };
   },
 };
 
-const fieldOf = (info: string, name: string): string | undefined =>
+const getInfoField = (info: string, name: string): string | undefined =>
   new RegExp(`^${name}:([\\w.-]{1,64})\\r?$`, 'm').exec(info)?.[1];
 
 /** Parses the output of `INFO persistence`. */
-const changesOf = (info: string): Pick<FencedShard, 'changes'> => {
-  const count = Number(fieldOf(info, 'rdb_changes_since_last_save'));
-  const savedAt = Number(fieldOf(info, 'rdb_last_save_time'));
+const parseChanges = (info: string): Pick<FencedShard, 'changes'> => {
+  const count = Number(getInfoField(info, 'rdb_changes_since_last_save'));
+  const savedAt = Number(getInfoField(info, 'rdb_last_save_time'));
   return Number.isSafeInteger(count) && Number.isSafeInteger(savedAt) ? { changes: { count, savedAt } } : {};
 };
 
 /** Parses the output of `INFO server`. Valkey also reports a Redis version, for old clients. */
-const identityOf = (info: string): Pick<FencedShard, 'engine' | 'process'> => {
-  const [valkey, redis, process] = ['valkey_version', 'redis_version', 'run_id'].map((name) => fieldOf(info, name));
+const parseIdentity = (info: string): Pick<FencedShard, 'engine' | 'process'> => {
+  const [valkey, redis, process] = ['valkey_version', 'redis_version', 'run_id'].map((name) =>
+    getInfoField(info, name),
+  );
   const engine = valkey === undefined ? redis && `redis ${redis}` : `valkey ${valkey}`;
   return { ...(engine && { engine }), ...(process && { process }) };
 };

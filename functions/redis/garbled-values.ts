@@ -1,5 +1,5 @@
 import type { CacheConnection } from '../middleware/cache-network.ts';
-import { cacheFailureOf } from '../shared/redis-errors.ts';
+import { classifyCacheFailure } from '../shared/redis-errors.ts';
 import { maxValueBytes } from './reply-guard.ts';
 
 /*
@@ -14,7 +14,7 @@ const garbled = '';
  */
 export const readValue = (node: CacheConnection, key: string): Promise<unknown> =>
   node.call('GET', key).catch((error: unknown) => {
-    if (cacheFailureOf(error).refusal === 'WRONGTYPE') return garbled;
+    if (classifyCacheFailure(error).refusal === 'WRONGTYPE') return garbled;
     throw error;
   });
 
@@ -48,7 +48,7 @@ export const withoutLargeValues = async (
     if (mayBeLarge && large.has(key)) return garbled;
     return connection.call(command, ...args).catch((error: unknown) => {
       const largeKey = connection.largeKey();
-      if (mayBeLarge && !cacheFailureOf(error).refusal) suspects.add(key);
+      if (mayBeLarge && !classifyCacheFailure(error).refusal) suspects.add(key);
       if (largeKey === undefined || isClosed) throw error;
       large.add(largeKey);
       if (current === used) current = connect();
@@ -61,12 +61,12 @@ export const withoutLargeValues = async (
     current.then((connection) => connection.close()).catch(() => undefined);
   };
 
-  for (const key of await largeAmong(await current, suspects)) large.add(key);
+  for (const key of await findLargeKeys(await current, suspects)) large.add(key);
   return { call, close };
 };
 
 /** Only large keys remain suspects. Other keys are never measured, because an access string may not allow STRLEN. */
-const largeAmong = async (node: CacheConnection, suspects: Set<string>): Promise<ReadonlySet<string>> => {
+const findLargeKeys = async (node: CacheConnection, suspects: Set<string>): Promise<ReadonlySet<string>> => {
   const measure = async (key: string): Promise<void> => {
     const bytes = await node.call('STRLEN', key).catch(() => 0);
     if (Number(bytes) <= maxValueBytes) suspects.delete(key);

@@ -3,7 +3,7 @@ import type { CacheConnection } from '../middleware/cache-network.ts';
 import { isServerlessHost } from '../shared/host.ts';
 
 /** The error that a server with too many clients sends before it closes the connection. */
-export const full = /^-?(ERR max number of clients(?: reached)?)/;
+export const maxClientsPattern = /^-?(ERR max number of clients(?: reached)?)/;
 
 /**
  * Sends a single command and waits for its response before any other command is sent. A server with too many clients
@@ -17,8 +17,10 @@ export const handshake = async (
 ): Promise<void> => {
   if (credentials) {
     const { username, password } = credentials;
-    await connection.call('AUTH', ...(username === undefined ? [] : [username]), password).catch(redacting(password));
-  } else await connection.call('PING').catch(throwUnlessRefused);
+    await connection
+      .call('AUTH', ...(username === undefined ? [] : [username]), password)
+      .catch(rethrowRedacted(password));
+  } else await connection.call('PING').catch(ignoreErrorReply);
   // In cluster mode, a replica responds to reads with MOVED until it receives this command
   // (https://valkey.io/commands/readonly/). The response is not awaited, because the node processes this before any
   // later command, and each round trip between distant Regions takes a fifth of a second. A serverless cache is
@@ -26,9 +28,9 @@ export const handshake = async (
   if (cluster && !isServerlessHost(host)) connection.call('READONLY').catch(() => undefined);
 };
 
-const throwUnlessRefused = (error: unknown): void => {
+const ignoreErrorReply = (error: unknown): void => {
   const { name, message } = Object(error);
-  if (name !== 'ReplyError' || full.test(message)) throw error;
+  if (name !== 'ReplyError' || maxClientsPattern.test(message)) throw error;
 };
 
 /**
@@ -43,13 +45,13 @@ const wrongPassword =
  * with: …"), and a different kind of server could respond with anything. Only the first word of the error is therefore
  * kept, and only if the password does not contain it.
  */
-const redacting =
+const rethrowRedacted =
   (password: string) =>
   (error: unknown): never => {
     const { name, message } = Object(error);
     if (name !== 'ReplyError') throw error;
-    const isFull = full.exec(message)?.[1];
+    const maxClientsMessage = maxClientsPattern.exec(message)?.[1];
     const [word = 'ERR'] = wrongPassword.test(message) ? ['WRONGPASS'] : (/^-?[A-Z][A-Z0-9_]*\b/.exec(message) ?? []);
     const kept = password.includes(word) ? 'ERR' : word;
-    throw Object.assign(new Error(isFull ?? `${kept} the cache rejected AUTH`), { name: 'ReplyError' });
+    throw Object.assign(new Error(maxClientsMessage ?? `${kept} the cache rejected AUTH`), { name: 'ReplyError' });
   };

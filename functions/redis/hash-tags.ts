@@ -5,7 +5,7 @@ export type SlotRange = readonly [first: number, last: number];
 export const slotCount = 16_384;
 
 /** The tag of the only shard in a cache with cluster mode disabled. */
-export const onlyTag = '0';
+export const singleShardTag = '0';
 
 /** The CRC16 (XMODEM) checksum that Redis Cluster uses to map keys to slots. https://valkey.io/topics/cluster-spec/ */
 const crc16 = (text: string): number => {
@@ -18,7 +18,7 @@ const crc16 = (text: string): number => {
 };
 
 /** Returns the slot of every key that contains `{tag}`. */
-export const slotOf = (tag: string): number => crc16(tag) % slotCount;
+export const slotForTag = (tag: string): number => crc16(tag) % slotCount;
 
 /** Caches the slots of the tags 0, 1, 2, … as they are needed. Each of 500 shards tries about 500 tags. */
 const slots: number[] = [];
@@ -30,7 +30,7 @@ const slots: number[] = [];
 export const tagFor = (ranges: readonly SlotRange[]): string | undefined => {
   // 2^17 numbers cover every slot several times. A shard without slots has no tag.
   for (let number = 0; number < 131_072; number += 1) {
-    slots[number] ??= slotOf(String(number));
+    slots[number] ??= slotForTag(String(number));
     const slot = slots[number] ?? 0;
     if (ranges.some(([first, last]) => slot >= first && slot <= last)) return String(number);
   }

@@ -4,15 +4,15 @@ import { parseJson } from '../contract/parse-json.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
 import { refusalOrThrow } from '../shared/redis-errors.ts';
-import { replicationOfInfo, replicationOfRole } from '../shared/replication-info.ts';
+import { parseReplicationInfo, parseRoleReply } from '../shared/replication-info.ts';
 import { dayMs, minuteMs } from '../shared/time.ts';
-import { announceOnShard, holdsAnnouncement } from './announce.ts';
+import { announceOnShard, hasAnnouncementKey } from './announce.ts';
 import { readValue } from './garbled-values.ts';
 
 const canaryTtlMs = minuteMs;
 
 /** The actions to perform on a shard in addition to reading it. */
-export interface Task {
+export interface ShardTask {
   readonly beat: boolean;
   readonly canary: boolean;
   readonly count?: boolean | undefined;
@@ -30,14 +30,14 @@ export interface Task {
  */
 export const readShard = async (
   node: CacheConnection,
-  { tag, task, codeOf = refusalOrThrow }: { tag: string; task: Task; codeOf?: typeof refusalOrThrow },
+  { tag, task, codeOf = refusalOrThrow }: { tag: string; task: ShardTask; codeOf?: typeof refusalOrThrow },
 ): Promise<ShardReading> => {
   const refusals: string[] = [];
   /**
    * Resolves to undefined if the server rejects the command. If several commands are rejected, a rejected write is the
    * one that is reported.
    */
-  const answerOf = <T>(work: Promise<T>, kind: 'read' | 'write' = 'read'): Promise<T | undefined> =>
+  const resultOrUndefined = <T>(work: Promise<T>, kind: 'read' | 'write' = 'read'): Promise<T | undefined> =>
     work.catch((error: unknown) => {
       if (kind === 'write') refusals.unshift(codeOf(error));
       else refusals.push(codeOf(error));
@@ -46,23 +46,25 @@ export const readShard = async (
 
   // ElastiCache closes a connection that writes to a replica, so the canary comes last.
   const [info, value, keys, keyspace, announcement, wrote] = await Promise.all([
-    answerOf(node.call('INFO', 'replication')),
-    answerOf(readValue(node, redisKeys.heartbeat(tag))),
-    answerOf(node.call('DBSIZE')),
-    answerOf(node.call('INFO', 'keyspace')),
+    resultOrUndefined(node.call('INFO', 'replication')),
+    resultOrUndefined(readValue(node, redisKeys.heartbeat(tag))),
+    resultOrUndefined(node.call('DBSIZE')),
+    resultOrUndefined(node.call('INFO', 'keyspace')),
     task.announce && announceOnShard(node, task.announce),
-    task.canary ? answerOf(writeCanary(node, { tag, token: task.token }), 'write') : undefined,
+    task.canary ? resultOrUndefined(writeCanary(node, { tag, token: task.token }), 'write') : undefined,
   ]);
   const replication =
-    typeof info === 'string' ? replicationOfInfo(info) : replicationOfRole(await answerOf(node.call('ROLE')));
+    typeof info === 'string' ? parseReplicationInfo(info) : parseRoleReply(await resultOrUndefined(node.call('ROLE')));
   const now = task.now();
   const heartbeat = parseHeartbeat(value, now);
   const count = heartbeat?.count ?? (typeof value === 'string' ? countAfterGarbled(now) : 0);
-  const beaten = task.beat ? await answerOf(beat(node, { tag, count, now }), 'write') : undefined;
+  const heartbeatReply = task.beat
+    ? await resultOrUndefined(writeHeartbeat(node, { tag, count, now }), 'write')
+    : undefined;
 
   const [refusal] = refusals;
-  const databases = databasesIn(keyspace);
-  const inOthers = databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), 0);
+  const databases = parseKeyspace(keyspace);
+  const keysInOtherDatabases = databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), 0);
   const omitted = task.omitsHeartbeat && typeof value === 'string' ? 1 : 0;
   // A serverless cache has keys, but does not list any databases.
   const showsExpiry = typeof keyspace === 'string' && (databases.length > 0 || !keys);
@@ -70,11 +72,11 @@ export const readShard = async (
     shard: tag,
     ...replication,
     ...(heartbeat && { heartbeat }),
-    ...(isCount(keys) && (await countOf(node, Math.max(0, keys + inOthers - omitted)))),
+    ...(isCount(keys) && (await countKeys(node, Math.max(0, keys + keysInOtherDatabases - omitted)))),
     ...(announcement && { announcement }),
-    ...(task.count && showsExpiry && expiryOf(databases)),
+    ...(task.count && showsExpiry && summariseExpiry(databases)),
     ...(task.canary && { wrote: wrote === true }),
-    ...(task.beat && { beat: beaten === 'OK' }),
+    ...(task.beat && { beat: heartbeatReply === 'OK' }),
     ...(refusal && { refusal }),
   };
 };
@@ -89,11 +91,11 @@ const maxOwnKeys = 3;
  * Key ownership only matters when there are this few keys. The key that identifies the primary is excluded regardless
  * of the configuration, because it may have come from a restore or an earlier configuration.
  */
-const countOf = async (
+const countKeys = async (
   node: CacheConnection,
   total: number,
 ): Promise<Pick<ShardReading, 'keys' | 'lacksTimestamp'>> => {
-  const keys = total > 0 && total <= maxOwnKeys && (await holdsAnnouncement(node)) ? total - 1 : total;
+  const keys = total > 0 && total <= maxOwnKeys && (await hasAnnouncementKey(node)) ? total - 1 : total;
   const lacksTimestamp = keys === 2 && (await isAbsent(node, timestampKey));
   return { keys, ...(lacksTimestamp && { lacksTimestamp }) };
 };
@@ -136,15 +138,15 @@ interface Database {
  * Parses each database's statistics from `INFO keyspace`, which omits empty databases. Our keys are in database 0, and
  * `DBSIZE` only counts that database. With cluster mode disabled, clients may use a different one.
  */
-const databasesIn = (info: unknown): readonly Database[] =>
-  [...(typeof info === 'string' ? info : '').matchAll(listed)].map((found) => {
+const parseKeyspace = (info: unknown): readonly Database[] =>
+  [...(typeof info === 'string' ? info : '').matchAll(keyspaceLine)].map((found) => {
     const [number = 0, keys = 0, expiring = 0, averageTtlMs = 0] = found.slice(1).map(Number);
     return { number, keys, expiring, averageTtlMs };
   });
 
-const listed = /^db(\d{1,5}):keys=(\d{1,12}),expires=(\d{1,12}),avg_ttl=(\d{1,15})/gm;
+const keyspaceLine = /^db(\d{1,5}):keys=(\d{1,12}),expires=(\d{1,12}),avg_ttl=(\d{1,15})/gm;
 
-const expiryOf = (databases: readonly Database[]): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
+const summariseExpiry = (databases: readonly Database[]): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
   const expiring = databases.reduce((sum, each) => sum + each.expiring, 0);
   const ttl = databases.reduce((sum, each) => sum + each.expiring * each.averageTtlMs, 0);
   return { expiring, averageTtlMs: expiring === 0 ? 0 : Math.round(ttl / expiring) };
@@ -155,23 +157,23 @@ const expiryOf = (databases: readonly Database[]): Pick<ShardReading, 'expiring'
  * the count still increases. The heartbeat never expires, because a full cache evicts expiring keys (`volatile-lru` is
  * ElastiCache's default), and without its heartbeat the cache would appear to have lost all keys.
  */
-const beat = (node: CacheConnection, { tag, count, now }: { tag: string; count: number; now: Date }) =>
+const writeHeartbeat = (node: CacheConnection, { tag, count, now }: { tag: string; count: number; now: Date }) =>
   node.call('SET', redisKeys.heartbeat(tag), JSON.stringify({ writtenAt: now.getTime(), count: count + 1 }));
 
 /**
  * The latest plausible time for one of our heartbeats, as a Unix timestamp in milliseconds. No Region's clock is a day
  * ahead of another's.
  */
-const latestAt = (now: Date): number => now.getTime() + dayMs;
+const maxHeartbeatTime = (now: Date): number => now.getTime() + dayMs;
 
 /** Heartbeats are seconds apart, so our count can never exceed the clock's time in seconds. */
-const highestCountAt = (now: Date): number => latestAt(now) / 1000;
+const maxHeartbeatCount = (now: Date): number => maxHeartbeatTime(now) / 1000;
 
 /**
  * A count that drops by more than half indicates lost keys (see `recordKeyLoss`). An overwritten heartbeat must not
  * look like that.
  */
-const countAfterGarbled = (now: Date): number => Math.ceil(highestCountAt(now) / 2);
+const countAfterGarbled = (now: Date): number => Math.ceil(maxHeartbeatCount(now) / 2);
 
 /** Any other value is neither a server's count nor ours, and the caller would reject it. */
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
@@ -179,6 +181,7 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
 /** Returns undefined for any value that this project did not write. */
 const parseHeartbeat = (value: unknown, now: Date): ShardReading['heartbeat'] => {
   const { writtenAt, count } = Object(parseJson(String(value)));
-  const isOurs = isCount(writtenAt) && writtenAt < latestAt(now) && isCount(count) && count <= highestCountAt(now);
+  const isOurs =
+    isCount(writtenAt) && writtenAt < maxHeartbeatTime(now) && isCount(count) && count <= maxHeartbeatCount(now);
   return isOurs ? { writtenAt, count } : undefined;
 };

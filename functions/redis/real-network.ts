@@ -6,7 +6,7 @@ import type { Adapter } from '../middleware/runtime.ts';
 import { cacheClient } from './cache-client.ts';
 import { type GuardedConnection, withoutLargeValues } from './garbled-values.ts';
 import { handshake } from './handshake.ts';
-import { realThread, within } from './within.ts';
+import { realThread, within } from './timeout.ts';
 
 /** The timeout for each operation, and the name servers to query. Defaults to the system's name servers. */
 interface NetworkOptions {
@@ -15,13 +15,13 @@ interface NetworkOptions {
 }
 
 /** Creates the network for deployed functions, with real sockets, the Redis client and the resolver. */
-export const networkWith = ({ deadlineMs, nameServers }: NetworkOptions): CacheNetwork => {
-  const resolve = <T>(ask: (resolver: Resolver) => Promise<T>): Promise<T> => {
+export const createCacheNetwork = ({ deadlineMs, nameServers }: NetworkOptions): CacheNetwork => {
+  const resolve = <T>(query: (resolver: Resolver) => Promise<T>): Promise<T> => {
     const resolver = new Resolver({ timeout: deadlineMs, tries: 1 });
     if (nameServers) resolver.setServers(nameServers);
-    return within(deadlineMs, 'resolve', ask(resolver)).finally(() => resolver.cancel());
+    return within(deadlineMs, 'resolve', query(resolver)).finally(() => resolver.cancel());
   };
-  const suspectsAt = new Map<string, Set<string>>();
+  const suspectsByAddress = new Map<string, Set<string>>();
   const connect = async (node: Node, target: Target): Promise<GuardedConnection> => {
     const connection = cacheClient(node, { target, deadlineMs });
     try {
@@ -38,8 +38,8 @@ export const networkWith = ({ deadlineMs, nameServers }: NetworkOptions): CacheN
 
     open: (node, target) => {
       const address = `${node.host}:${node.port}`;
-      const suspects = suspectsAt.get(address) ?? new Set();
-      suspectsAt.set(address, suspects);
+      const suspects = suspectsByAddress.get(address) ?? new Set();
+      suspectsByAddress.set(address, suspects);
       return withoutLargeValues(() => connect(node, target), suspects);
     },
 
@@ -58,7 +58,7 @@ export const networkWith = ({ deadlineMs, nameServers }: NetworkOptions): CacheN
   };
 };
 
-export const realNetwork = networkWith({ deadlineMs: 1000 });
+export const realNetwork = createCacheNetwork({ deadlineMs: 1000 });
 
 /** Only the functions in the caches' VPC may import this file, because it loads the Redis client. */
 export const cacheNetwork: Adapter<CacheNetwork> = (runtime) => runtime.network ?? realNetwork;

@@ -14,7 +14,7 @@ const maxHeadBytes = 32;
 const types = '+-:$*';
 
 /** The reason why data must not reach the client. The text never quotes that data. */
-export type Problem = string;
+export type ProtocolViolation = string;
 
 /**
  * Validates everything that one connection receives. Data is only let through if it is RESP2, has a plausible size for
@@ -57,7 +57,7 @@ export class ReplyGuard {
   }
 
   /** Returns undefined if the data may be let through. After a violation, no more data may be let through. */
-  check(chunk: Buffer): Problem | undefined {
+  check(chunk: Buffer): ProtocolViolation | undefined {
     this.#bytes += chunk.length;
     if (this.#bytes > maxBytes) return 'it sent more data than any valid reply';
     for (let at = 0; at < chunk.length; ) {
@@ -77,7 +77,7 @@ export class ReplyGuard {
    * Adds a fragment of a line, which may be a single byte. Nothing is read twice, and only the part that is needed at
    * the end of the line is kept.
    */
-  #add(piece: string): Problem | undefined {
+  #add(piece: string): ProtocolViolation | undefined {
     const isFeed = this.#feedDue;
     this.#feedDue = piece.endsWith('\r');
     if (isFeed && piece === '\n') return undefined;
@@ -93,15 +93,15 @@ export class ReplyGuard {
     return isInText ? this.#complete() : this.#read(whole.charAt(0), whole.slice(1));
   }
 
-  #endText(): Problem | undefined {
+  #endText(): ProtocolViolation | undefined {
     return this.#line === '\r' ? undefined : 'a string did not match its declared length';
   }
 
   /** Checks a line as soon as its first byte arrives, because the client treats some values as complete too early. */
-  #begin(type: string): Problem | undefined {
+  #begin(type: string): ProtocolViolation | undefined {
     if (!types.includes(type)) return 'it does not speak RESP2';
-    const isAsked = this.#lists.length > 0 || this.#answered < this.#asked;
-    return isAsked || this.#isUnasked(type) ? undefined : 'it sent an unsolicited reply';
+    const isExpected = this.#lists.length > 0 || this.#answered < this.#asked;
+    return isExpected || this.#isUnasked(type) ? undefined : 'it sent an unsolicited reply';
   }
 
   /** A server that rejects a connection sends an error before it receives any command. The client drops this error. */
@@ -109,7 +109,7 @@ export class ReplyGuard {
     return type === '-' && this.#asked === 0;
   }
 
-  #read(type: string, rest: string): Problem | undefined {
+  #read(type: string, rest: string): ProtocolViolation | undefined {
     if (this.#isUnasked(type)) return undefined;
     if (type === ':' && !/^[+-]?\d{1,19}$/.test(rest)) return 'it sent an invalid number';
     if (type !== '*' && type !== '$') return this.#complete();
@@ -117,7 +117,7 @@ export class ReplyGuard {
     return type === '*' ? this.#startList(Number(rest)) : this.#startText(Number(rest));
   }
 
-  #startList(length: number): Problem | undefined {
+  #startList(length: number): ProtocolViolation | undefined {
     this.#items += length;
     if (this.#items > maxItems) return 'it declared more items than any valid reply has';
     if (this.#lists.length === maxDepth) return 'its arrays are nested too deeply';
@@ -126,7 +126,7 @@ export class ReplyGuard {
     return undefined;
   }
 
-  #startText(length: number): Problem | undefined {
+  #startText(length: number): ProtocolViolation | undefined {
     if (length > maxValueBytes && this.#lists.length === 0) this.#largeKey ??= this.#keys.get(this.#answered);
     if (length > maxBytes && this.#largeKey === undefined)
       return 'it declared a longer string than any valid reply has';

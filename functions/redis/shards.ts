@@ -1,7 +1,7 @@
 import type { Target } from '../contract/touch.ts';
 import type { CacheConnection, Node } from '../middleware/cache-network.ts';
 import type { SlotRange } from './hash-tags.ts';
-import { onlyTag, slotCount, tagFor } from './hash-tags.ts';
+import { singleShardTag, slotCount, tagFor } from './hash-tags.ts';
 
 /** One shard: the node to connect to, and a hash tag whose keys belong to this shard. */
 export interface Shard {
@@ -10,23 +10,23 @@ export interface Shard {
 }
 
 /** Returns the node at a target's address. */
-export const entryOf = ({ host, port }: Target): Node => ({ host, port, servername: host });
+export const entryNode = ({ host, port }: Target): Node => ({ host, port, servername: host });
 
 /**
  * Lists every shard of a target. With cluster mode disabled, the entry node is the only one. In cluster mode, the entry
  * node lists the others. Their certificates are verified against the entry node's name, which they all cover.
  */
-export const shardsOf = async (target: Target, entry: CacheConnection): Promise<readonly Shard[]> => {
-  const node = entryOf(target);
-  if (!target.cluster) return [{ tag: onlyTag, node }];
+export const discoverShards = async (target: Target, entry: CacheConnection): Promise<readonly Shard[]> => {
+  const node = entryNode(target);
+  if (!target.cluster) return [{ tag: singleShardTag, node }];
 
   const shards = new Map<string, { node: Node; ranges: SlotRange[] }>();
-  for (const { first, last, host, port } of slotsIn(await entry.call('CLUSTER', 'SLOTS'))) {
+  for (const { first, last, host, port } of parseClusterSlots(await entry.call('CLUSTER', 'SLOTS'))) {
     // A node that does not know its own address omits it. This only applies to the node that was queried.
-    const own = { host: host || node.host, port, servername: node.servername };
-    const shard = shards.get(`${own.host}:${port}`) ?? { node: own, ranges: [] };
+    const shardNode = { host: host || node.host, port, servername: node.servername };
+    const shard = shards.get(`${shardNode.host}:${port}`) ?? { node: shardNode, ranges: [] };
     shard.ranges.push([first, last]);
-    shards.set(`${own.host}:${port}`, shard);
+    shards.set(`${shardNode.host}:${port}`, shard);
   }
   if (shards.size === 0) throw new Error('CLUSTER SLOTS returned no shards');
   if (shards.size > maxShards)
@@ -46,7 +46,7 @@ const maxShards = 500;
 const isWithin = (value: unknown, max: number): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= max;
 
-interface SlotsOfNode {
+interface NodeSlots {
   readonly first: number;
   readonly last: number;
   readonly host: string;
@@ -54,9 +54,9 @@ interface SlotsOfNode {
 }
 
 /** Each entry is `[first, last, [host, port, …], replicas…]`. https://valkey.io/commands/cluster-slots/ */
-const slotsIn = (answer: unknown): readonly SlotsOfNode[] => {
-  if (!Array.isArray(answer)) throw new Error('CLUSTER SLOTS did not return a list');
-  return answer.map((entry: unknown) => {
+const parseClusterSlots = (reply: unknown): readonly NodeSlots[] => {
+  if (!Array.isArray(reply)) throw new Error('CLUSTER SLOTS did not return a list');
+  return reply.map((entry: unknown) => {
     const [first, last, primary] = Array.isArray(entry) ? entry : [];
     const [host, port] = Array.isArray(primary) ? primary : [];
     // An empty range would make `tagFor` run a full, fruitless search for each shard while everything else waits.

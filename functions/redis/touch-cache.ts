@@ -1,30 +1,30 @@
-import type { Resolved, ShardReading, Target, TouchAnswer } from '../contract/touch.ts';
+import type { DnsLookup, ShardReading, Target, TouchResponse } from '../contract/touch.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { type CacheFailure, stopsWrites } from '../shared/redis-errors.ts';
-import { inTime } from './connections.ts';
-import { detailOf, onEveryShard, type Surroundings } from './on-every-shard.ts';
-import type { Task } from './read-shard.ts';
+import { withPartTimeout } from './connections.ts';
+import { type ConnectionContext, describeShardFailures, onEveryShard } from './on-every-shard.ts';
+import type { ShardTask } from './read-shard.ts';
 import { readShard, writeCanary } from './read-shard.ts';
 
 /** Reads every shard of the local cache. Never rejects. */
 export const touchLocal = async (
-  surroundings: Surroundings,
-  { target, task }: { target: Target; task: Task },
-): Promise<NonNullable<TouchAnswer['local']>> => {
-  const { results, ...outcome } = await onEveryShard<ShardReading>(surroundings, target, (node, tag, codeOf) =>
+  context: ConnectionContext,
+  { target, task }: { target: Target; task: ShardTask },
+): Promise<NonNullable<TouchResponse['local']>> => {
+  const { results, ...outcome } = await onEveryShard<ShardReading>(context, target, (node, tag, codeOf) =>
     readShard(node, { tag, task, codeOf }),
   );
   const refusal = results.find(({ tag }) => tag === undefined)?.failure?.refusal;
   return {
     ...outcome,
     ...(refusal && { refusal }),
-    ...detailOf(results),
-    shards: results.flatMap(({ tag, value, failure }) => value ?? (tag === undefined ? [] : notSeen(tag, failure))),
+    ...describeShardFailures(results),
+    shards: results.flatMap(({ tag, value, failure }) => value ?? (tag === undefined ? [] : unreadShard(tag, failure))),
   };
 };
 
 /** The reading for a shard that could not be read. At most its error code is known. */
-const notSeen = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
+const unreadShard = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
   shard,
   role: 'unknown',
   ...(failure?.refusal && { refusal: failure.refusal }),
@@ -32,23 +32,23 @@ const notSeen = (shard: string, failure: CacheFailure | undefined): ShardReading
 
 /** Writes a canary to every shard of the published primary, through the address that clients use. Never rejects. */
 export const touchRemote = async (
-  surroundings: Surroundings,
+  context: ConnectionContext,
   { target, token }: { target: Target; token: string },
-): Promise<NonNullable<TouchAnswer['remote']>> => {
-  const { results, ...outcome } = await onEveryShard(surroundings, target, (node, tag) =>
-    writeCanary(node, { tag, token }),
-  );
+): Promise<NonNullable<TouchResponse['remote']>> => {
+  const { results, ...outcome } = await onEveryShard(context, target, (node, tag) => writeCanary(node, { tag, token }));
   const refusal = results.find(({ failure }) => failure?.refusal)?.failure?.refusal;
   const code = results.find(({ failure }) => failure?.code)?.failure?.code;
-  const isShown = outcome.reach === 'alive' && outcome.cutShort !== 'working';
-  const unwritable = results.flatMap(({ tag, failure }) => (isShown && failure && stopsWrites(failure) && tag) || []);
+  const isConclusive = outcome.reach === 'alive' && outcome.cutShort !== 'working';
+  const unwritable = results.flatMap(
+    ({ tag, failure }) => (isConclusive && failure && stopsWrites(failure) && tag) || [],
+  );
   return {
     ...outcome,
     ...(unwritable.length > 0 && { unwritable }),
     ...(code && { code }),
     wrote: results.length > 0 && results.every(({ value }) => value === true),
     ...(refusal && { refusal }),
-    ...detailOf(results),
+    ...describeShardFailures(results),
   };
 };
 
@@ -59,11 +59,11 @@ const absentCodes: readonly unknown[] = ['ENOTFOUND', 'ENODATA'];
  * Queries a name's CNAME and TXT records concurrently. `absent` is a definite answer that neither exists. Never
  * rejects.
  */
-export const resolveName = async (surroundings: Surroundings, name: string): Promise<Resolved> => {
-  const { network } = surroundings;
+export const resolveName = async (context: ConnectionContext, name: string): Promise<DnsLookup> => {
+  const { network } = context;
   const [cname, txt] = await Promise.allSettled([
-    inTime(surroundings, network.cname(name)),
-    inTime(surroundings, network.txt(name)),
+    withPartTimeout(context, network.cname(name)),
+    withPartTimeout(context, network.txt(name)),
   ]);
   const found = [cname, txt].some((answer) => answer.status === 'fulfilled' && answer.value.length > 0);
   const absent = [cname, txt].every(

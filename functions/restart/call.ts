@@ -15,21 +15,24 @@ const settleMs = 45_000;
  * Advances a due restart based on what ECS reports. The `called` state means that the caller must call ECS after
  * storing that state.
  */
-export const begun = (restart: Restart, { view, now }: { view: ServiceView | undefined; now: Date }): Restart => {
+export const beginRestart = (
+  restart: Restart,
+  { view, now }: { view: ServiceView | undefined; now: Date },
+): Restart => {
   const at = now.toISOString();
   // Tasks that start later will read the new host.
   if (view && isIdle(view)) return { caches: restart.caches, changedAt: restart.changedAt, state: 'follows', at };
   // Something else has already redeployed the service: an operator, a pipeline, or a copy of restart-service.yaml.
-  if (view?.deployments.some((each) => isFresh(each, restart))) return rolling(restart, now);
+  if (view?.deployments.some((each) => isFresh(each, restart))) return markRolling(restart, now);
   return { ...restart, state: 'called', at };
 };
 
 /** Updates a restart with the result of its call. */
-export const answered = (
+export const applyCallResult = (
   restart: Restart,
   { result, now }: { result: CallResult<string | undefined>; now: Date },
 ): Restart => {
-  if (result.outcome === 'answered') return rolling({ ...restart, deployment: result.value }, now);
+  if (result.outcome === 'answered') return markRolling({ ...restart, deployment: result.value }, now);
   const stuck = { reason: 'NotCalled', detail: `the ECS call failed: ${result.detail}` };
   return { ...restart, stuck, ...(result.outcome === 'refused' && { state: 'due' }) };
 };
@@ -39,13 +42,13 @@ export const isUnsettled = ({ state, at }: Restart, now: Date): boolean =>
   state === 'called' && now.getTime() - Date.parse(at) >= settleMs;
 
 /** Updates a restart whose call had an unknown outcome, after querying ECS for deployments since the change. */
-export const settled = (restart: Restart, { found, now }: { found: CallResult<boolean>; now: Date }): Restart => {
-  if (found.outcome === 'answered') return found.value ? rolling(restart, now) : { ...restart, state: 'due' };
+export const settleCall = (restart: Restart, { found, now }: { found: CallResult<boolean>; now: Date }): Restart => {
+  if (found.outcome === 'answered') return found.value ? markRolling(restart, now) : { ...restart, state: 'due' };
   const detail = `it is unknown whether ECS accepted the call: ${found.detail}`;
   return { ...restart, stuck: { reason: 'NotCalled', detail } };
 };
 
-const rolling = ({ stuck: _, ...restart }: Restart, now: Date): Restart => ({
+const markRolling = ({ stuck: _, ...restart }: Restart, now: Date): Restart => ({
   ...restart,
   state: 'rolling',
   at: now.toISOString(),

@@ -1,8 +1,8 @@
 import { serviceName } from '../contract/ecs-services.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Host, Restart, RestartNote, ServiceNote } from '../contract/restarts.ts';
-import { targetOf } from '../state/published-parameter.ts';
+import type { Host, Restart, RestartRecord, ServiceRecord } from '../contract/restarts.ts';
+import { getTargetHost } from '../state/published-parameter.ts';
 
 /**
  * Decides when a service is due for a restart. Invariant: only `withHosts` makes a restart due, and only if a different
@@ -20,15 +20,15 @@ export const gatherMs = 32_000;
 const maxEarlier = 3;
 
 /** The address that a task needs to reach the cache. */
-export const addressOf = (parameter: PublishedEndpoint): string => `${targetOf(parameter)}:${parameter.port}`;
+export const getTaskAddress = (parameter: PublishedEndpoint): string => `${getTargetHost(parameter)}:${parameter.port}`;
 
 /** The settings that `Restart` was deployed with. */
-export interface Listing {
+export interface RestartSettings {
   readonly installation: string;
   readonly services: readonly ListedService[];
 }
 
-export const cachesOf = (services: readonly ListedService[]): readonly string[] => [
+export const listServiceCaches = (services: readonly ListedService[]): readonly string[] => [
   ...new Set(services.flatMap(({ caches }) => caches)),
 ];
 
@@ -36,19 +36,22 @@ export const cachesOf = (services: readonly ListedService[]): readonly string[] 
  * Returns the stored record without the entries that are no longer listed. A host that was not monitored for a while is
  * treated as new again. The notifier's state is kept, because its incidents are still open.
  */
-export const noteFor = (stored: RestartNote | undefined, { installation, services }: Listing): RestartNote => {
+export const pruneRestartRecord = (
+  stored: RestartRecord | undefined,
+  { installation, services }: RestartSettings,
+): RestartRecord => {
   const standing = stored?.standing ?? {};
   if (stored?.installation !== installation) return { installation, hosts: {}, services: {}, untold: [], standing };
-  const caches = cachesOf(services);
+  const caches = listServiceCaches(services);
   return {
     ...stored,
-    hosts: only(stored.hosts, caches),
-    services: only(stored.services, services.map(serviceName)),
+    hosts: pick(stored.hosts, caches),
+    services: pick(stored.services, services.map(serviceName)),
     untold: stored.untold.filter((cache) => caches.includes(cache)),
   };
 };
 
-export interface SeenHost extends Host {
+export interface ObservedHost extends Host {
   /**
    * Set if the address matches the recorded one, but the plain parameter had a different published host until this
    * time.
@@ -56,25 +59,25 @@ export interface SeenHost extends Host {
   readonly awayUntil?: string | undefined;
 }
 
-interface Sighting {
+interface HostObservation {
   readonly services: readonly ListedService[];
   /** The hosts that were read, by datastore or cache. */
-  readonly hosts: Readonly<Record<string, SeenHost>>;
+  readonly hosts: Readonly<Record<string, ObservedHost>>;
   readonly now: Date;
 }
 
 /** Updates the record with the hosts that were read. */
-export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting): RestartNote => {
+export const withHosts = (note: RestartRecord, { services, hosts, now }: HostObservation): RestartRecord => {
   // A reading may be older than the record, because Parameter Store can lag and passes overlap.
-  const news = Object.entries(hosts).flatMap(([cache, { awayUntil, ...seen }]) => {
-    const known = hostIn(note, cache);
-    if (known && seen.publishedAt <= known.publishedAt && !isNoted(seen, known)) return [];
+  const updates = Object.entries(hosts).flatMap(([cache, { awayUntil, ...seen }]) => {
+    const known = getRecordedHost(note, cache);
+    if (known && seen.publishedAt <= known.publishedAt && !isRecordedHost(seen, known)) return [];
     // Another pass may already have recorded the change back, from an earlier publication of the same host.
     const isChange = known && (known.address !== seen.address || (awayUntil ?? '') > known.changedAt);
     return { cache, isChange, host: known && !isChange ? { ...seen, changedAt: known.changedAt } : seen };
   });
-  const changes = news.flatMap(({ cache, host, isChange }) => (isChange ? [[cache, host] as const] : []));
-  const due = services.flatMap((service): [string, ServiceNote][] => {
+  const changes = updates.flatMap(({ cache, host, isChange }) => (isChange ? [[cache, host] as const] : []));
+  const due = services.flatMap((service): [string, ServiceRecord][] => {
     const own = changes.filter(([cache]) => service.caches.includes(cache));
     const before = note.services[serviceName(service)];
     if (own.length === 0) return [];
@@ -84,18 +87,18 @@ export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting)
   });
   return {
     ...note,
-    hosts: { ...note.hosts, ...Object.fromEntries(news.map(({ cache, host }) => [cache, host])) },
+    hosts: { ...note.hosts, ...Object.fromEntries(updates.map(({ cache, host }) => [cache, host])) },
     services: { ...note.services, ...Object.fromEntries(due) },
     untold: [...new Set([...note.untold, ...changes.map(([cache]) => cache)])],
   };
 };
 
 /** Whether a reading matches the recorded publication. */
-export const isNoted = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
+export const isRecordedHost = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
   publishedAt === known.publishedAt && address === known.address;
 
 /** Checks for an own property, because a cache could be named `constructor`. */
-export const hostIn = ({ hosts }: Pick<RestartNote, 'hosts'>, cache: string): Host | undefined =>
+export const getRecordedHost = ({ hosts }: Pick<RestartRecord, 'hosts'>, cache: string): Host | undefined =>
   Object.hasOwn(hosts, cache) ? hosts[cache] : undefined;
 
 /** Whether a restart is still waiting for other caches to change. */
@@ -121,5 +124,5 @@ const dueRestart = (service: ListedService, { own, last, now }: Change): Restart
   };
 };
 
-const only = <T>(record: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> =>
+const pick = <T>(record: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> =>
   Object.fromEntries(Object.entries(record).filter(([key]) => keys.includes(key)));

@@ -1,4 +1,4 @@
-import type { ServiceNote } from '../contract/restarts.ts';
+import type { ServiceRecord } from '../contract/restarts.ts';
 import type { ServiceView } from '../restart-ports.ts';
 
 /**
@@ -7,11 +7,11 @@ import type { ServiceView } from '../restart-ports.ts';
  */
 
 /** Returns the service with the recorded dates for its deployments. */
-export const withFirstDates = (view: ServiceView, noted: ServiceNote | undefined): ServiceView => ({
+export const withFirstDates = (view: ServiceView, recorded: ServiceRecord | undefined): ServiceView => ({
   ...view,
   deployments: view.deployments.map((each) => ({
     ...each,
-    createdAt: new Date(noted?.deployments?.[each.id] ?? each.createdAt),
+    createdAt: new Date(recorded?.deployments?.[each.id] ?? each.createdAt),
   })),
 });
 
@@ -19,8 +19,8 @@ export const withFirstDates = (view: ServiceView, noted: ServiceNote | undefined
  * Updates the record with the deployments that ECS currently reports. A deployment that is no longer reported has no
  * tasks left.
  */
-export const withDeployments = (noted: ServiceNote | undefined, view: ServiceView | undefined): ServiceNote => {
-  if (!view) return { ...noted };
-  const dates = withFirstDates(view, noted).deployments.map(({ id, createdAt }) => [id, createdAt.toISOString()]);
-  return { ...noted, deployments: Object.fromEntries(dates) };
+export const withDeployments = (recorded: ServiceRecord | undefined, view: ServiceView | undefined): ServiceRecord => {
+  if (!view) return { ...recorded };
+  const dates = withFirstDates(view, recorded).deployments.map(({ id, createdAt }) => [id, createdAt.toISOString()]);
+  return { ...recorded, deployments: Object.fromEntries(dates) };
 };

@@ -1,22 +1,22 @@
 import { serviceName } from '../contract/ecs-services.ts';
-import { addressMembers, hostMembers, loginMembers, type PlainMember } from '../contract/names.ts';
+import { addressMembers, hostMembers, iamAuthMembers, type PlainMember } from '../contract/names.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult } from '../ports.ts';
 import type { Finding } from '../problems/problem.ts';
 import type { ContainerView, ServiceView } from '../restart-ports.ts';
 import { isDenial } from '../shared/call-result.ts';
-import { whyFailing } from './rollout.ts';
+import { findDeploymentFailure } from './rollout.ts';
 import {
   type Definition,
-  fixedHostsOf,
+  describeFixedHostLocation,
+  filterReadParameters,
+  listFixedHosts,
   type Publication,
-  parametersOf,
-  placeOfFixed,
   publishedMembers,
-  readAmong,
   readsHost,
   readsOneOf,
+  toPlainParameterNames,
 } from './task-definition.ts';
 
 /**
@@ -36,11 +36,20 @@ export interface Inspection {
 }
 
 /** Lists a service's findings, most severe first. */
-export const findingsOf = ({ service, region, read, definition, publications }: Inspection): readonly Finding[] => {
-  const as = (reason: Finding['reason']) => (text: string) => ({ reason, detail: `${serviceName(service)} ${text}` });
-  const [fails, risks] = [as('RestartWouldFail'), as('RestartRisky')];
+export const listServiceFindings = ({
+  service,
+  region,
+  read,
+  definition,
+  publications,
+}: Inspection): readonly Finding[] => {
+  const toFinding = (reason: Finding['reason']) => (text: string) => ({
+    reason,
+    detail: `${serviceName(service)} ${text}`,
+  });
+  const [fails, risks] = [toFinding('RestartWouldFail'), toFinding('RestartRisky')];
   const unchecked = ({ code, detail }: { code?: string; detail: string }): Finding =>
-    as(isDenial(code) ? 'RestartWouldFail' : 'CheckFailed')(`cannot be read: ${detail}`);
+    toFinding(isDenial(code) ? 'RestartWouldFail' : 'CheckFailed')(`cannot be read: ${detail}`);
 
   if (read.outcome !== 'answered') return [unchecked(read)];
   if (!read.value) return [fails(`does not exist in ${region}: create the service, or correct ecsServices`)];
@@ -49,31 +58,31 @@ export const findingsOf = ({ service, region, read, definition, publications }: 
     return [
       fails(`uses the ${view.controller} deployment controller, so ECS would reject a restart: change it to ECS`),
     ];
-  const blocked = [...stalls(view), ...failingRollout(view)].map(fails);
+  const blocked = [...checkDeploymentLimits(view), ...failingRollout(view)].map(fails);
   if (definition?.outcome !== 'answered')
     return [
       ...blocked,
       unchecked(definition ?? { detail: 'ECS does not report a task definition' }),
-      ...delays(view).map(risks),
+      ...checkRolloutDelays(view).map(risks),
     ];
   const found = (check: Check): readonly string[] => publications.flatMap((each) => check(definition.value, each));
   return [
-    ...found(unreadHost).map(fails),
+    ...found(checkHostRead).map(fails),
     ...blocked,
-    ...[fixedHosts, unpublishedHosts, unreadLogin].flatMap(found).map(risks),
-    ...[...movingTags(definition.value.containers), ...delays(view)].map(risks),
+    ...[fixedHosts, unpublishedHosts, checkIamParametersRead].flatMap(found).map(risks),
+    ...[...checkMutableTags(definition.value.containers), ...checkRolloutDelays(view)].map(risks),
   ];
 };
 
 type Check = (definition: Definition, publication: Publication) => readonly string[];
 
-const unreadHost: Check = (definition, publication) => {
+const checkHostRead: Check = (definition, publication) => {
   if (readsHost(definition, publication)) return [];
   const unwritten = unwrittenAddresses(definition, publication);
   if (unwritten.length > 0) return unwritten;
   const { cache } = publication;
   const members = publishedMembers(publication).filter((member) => member !== 'reader' && member !== 'address');
-  const choice = parametersOf(cache, members).join(' or ');
+  const choice = toPlainParameterNames(cache, members).join(' or ');
   return [
     `does not read the host of ${cache} in ${definition.region}: add ${choice} to the secrets in its task definition`,
   ];
@@ -81,7 +90,7 @@ const unreadHost: Check = (definition, publication) => {
 
 /** A hard-coded host may be intentional, such as this Region's replica in addition to the parameter. */
 const fixedHosts: Check = (definition, publication) =>
-  [...new Set(fixedHostsOf(definition, publication).map(placeOfFixed))].map(
+  [...new Set(listFixedHosts(definition, publication).map(describeFixedHostLocation))].map(
     (place) =>
       `has a hard-coded host for ${publication.cache} in ${place}, which a restart will not change: read it from a parameter`,
   );
@@ -113,12 +122,12 @@ const readButUnpublished = (
   { publication, members }: { readonly publication: Publication; readonly members: readonly PlainMember[] },
 ): readonly string[] => {
   const absent = members.filter((member) => !publishedMembers(publication).includes(member));
-  return readAmong(definition, parametersOf(publication.cache, absent));
+  return filterReadParameters(definition, toPlainParameterNames(publication.cache, absent));
 };
 
-const unreadLogin: Check = (definition, { cache, hasIamLogin }) => {
-  const missing = hasIamLogin ? loginMembers.filter((member) => !readsOneOf(definition, cache, [member])) : [];
-  const list = parametersOf(cache, missing).join(' and ');
+const checkIamParametersRead: Check = (definition, { cache, usesIamAuth }) => {
+  const missing = usesIamAuth ? iamAuthMembers.filter((member) => !readsOneOf(definition, cache, [member])) : [];
+  const list = toPlainParameterNames(cache, missing).join(' and ');
   return missing.length > 0 ? [`does not read ${list}: an IAM token must be signed for the new cluster`] : [];
 };
 
@@ -126,7 +135,7 @@ const unreadLogin: Check = (definition, { cache, hasIamLogin }) => {
  * ECS rounds the minimum up and the maximum down. With no room on either side, it cannot replace any task.
  * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html
  */
-const stalls = (view: ServiceView): readonly string[] => {
+const checkDeploymentLimits = (view: ServiceView): readonly string[] => {
   const { desired, minimumHealthyPercent: min, maximumPercent: max } = view;
   const hasRoom = Math.floor((desired * max) / 100) > desired || Math.ceil((desired * min) / 100) < desired;
   if (hasRoom || desired === 0 || view.isDaemon || view.strategy !== 'ROLLING') return [];
@@ -140,7 +149,7 @@ const stalls = (view: ServiceView): readonly string[] => {
  * minute.
  */
 const failingRollout = (view: ServiceView): readonly string[] =>
-  view.desired > 0 && whyFailing(view) !== undefined
+  view.desired > 0 && findDeploymentFailure(view) !== undefined
     ? [
         'cannot start the tasks in its latest deployment: check why they are stopping, or deploy the last working release',
       ]
@@ -149,12 +158,12 @@ const failingRollout = (view: ServiceView): readonly string[] =>
 /**
  * A forced deployment pulls the tag again. Apart from `latest`, a mutable tag cannot be distinguished from a fixed one.
  */
-const movingTags = (containers: readonly ContainerView[]): readonly string[] =>
+const checkMutableTags = (containers: readonly ContainerView[]): readonly string[] =>
   containers
     .filter(({ image }) => !image.includes('@') && (/:([^:/]+)$/.exec(image)?.[1] ?? 'latest') === 'latest')
     .map(({ name, image }) => `would pull the latest ${image} for its container ${name}: use a fixed tag or a digest`);
 
-const delays = ({ strategy, hasPauseHook, isDaemon, rollbackAlarms }: ServiceView): readonly string[] => [
+const checkRolloutDelays = ({ strategy, hasPauseHook, isDaemon, rollbackAlarms }: ServiceView): readonly string[] => [
   ...(hasPauseHook ? ['has a PAUSE lifecycle hook: a restart will wait until someone continues it'] : []),
   ...(strategy === 'ROLLING'
     ? []

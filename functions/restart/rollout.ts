@@ -1,4 +1,4 @@
-import type { Restart, Stuck } from '../contract/restarts.ts';
+import type { Restart, StuckReason } from '../contract/restarts.ts';
 import type { CallResult } from '../ports.ts';
 import type { DeploymentView, ServiceView } from '../restart-ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
@@ -28,7 +28,7 @@ export const isIdle = ({ desired, tasks, deployments }: ServiceView): boolean =>
   desired === 0 && tasks === 0 && deployments.length <= 1;
 
 /** Returns the reason that the primary deployment cannot start its tasks. */
-export const whyFailing = ({ deployments, desired }: ServiceView): string | undefined => {
+export const findDeploymentFailure = ({ deployments, desired }: ServiceView): string | undefined => {
   const primary = deployments.find(({ isPrimary }) => isPrimary);
   if (primary?.rollout === 'FAILED') return withReason('the deployment has failed', primary);
   return primary && primary.failed >= maxFailures && primary.running < desired
@@ -36,7 +36,7 @@ export const whyFailing = ({ deployments, desired }: ServiceView): string | unde
     : undefined;
 };
 
-interface Look {
+interface RolloutObservation {
   readonly read: CallResult<ServiceView | undefined>;
   /**
    * The caches that have moved but whose host a new task would not get. Undefined if the task definition was not read.
@@ -49,12 +49,15 @@ interface Look {
  * Updates a restart based on what ECS currently reports. A stuck restart stays `rolling`, because an operator or ECS
  * may still finish it. A finished restart returns to `rolling` if a later task definition drops the host.
  */
-export const judged = (restart: Restart, look: Look): Restart => {
-  if (restart.state === 'rolling') return progressed(withClockOfRepair(restart, look), look);
-  const view = valueIfAnswered(look.read);
-  const isReverted = restart.state === 'follows' && view && !isIdle(view) && look.unread?.[0] !== undefined;
+export const evaluateRestart = (restart: Restart, observation: RolloutObservation): Restart => {
+  if (restart.state === 'rolling') return advanceRollout(resetTimeoutOnRepair(restart, observation), observation);
+  const view = valueIfAnswered(observation.read);
+  const isReverted = restart.state === 'follows' && view && !isIdle(view) && observation.unread?.[0] !== undefined;
   return isReverted
-    ? progressed({ ...restart, state: 'rolling', at: look.now.toISOString(), followedAt: restart.at }, look)
+    ? advanceRollout(
+        { ...restart, state: 'rolling', at: observation.now.toISOString(), followedAt: restart.at },
+        observation,
+      )
     : restart;
 };
 
@@ -62,29 +65,29 @@ export const judged = (restart: Restart, look: Look): Restart => {
  * A deployment that an operator starts for a stuck restart gets the full timeout. Earlier deployments do not extend it,
  * because a busy pipeline must not delay the page while old tasks are running.
  */
-const withClockOfRepair = (restart: Restart, { read }: Look): Restart => {
+const resetTimeoutOnRepair = (restart: Restart, { read }: RolloutObservation): Restart => {
   const createdAt = valueIfAnswered(read)?.deployments.find(({ isPrimary }) => isPrimary)?.createdAt;
   const isRepair = restart.stuck && createdAt && createdAt.getTime() > Date.parse(restart.at);
   return isRepair ? { ...restart, at: createdAt.toISOString() } : restart;
 };
 
-const progressed = (restart: Restart, { read, unread, now }: Look): Restart => {
+const advanceRollout = (restart: Restart, { read, unread, now }: RolloutObservation): Restart => {
   const { stuck: known, progress: _, ...rest } = restart;
   const ageMs = now.getTime() - Date.parse(restart.at);
-  const going = (progress: string, failure: Stuck | undefined): Restart => {
+  const stillRolling = (progress: string, failure: StuckReason | undefined): Restart => {
     const stuck = failure ?? (ageMs >= stallMs ? stalled(progress) : undefined);
     return { ...rest, progress, ...(stuck && { stuck }) };
   };
-  if (read.outcome !== 'answered') return going(`ECS cannot be read: ${read.detail}`, known);
+  if (read.outcome !== 'answered') return stillRolling(`ECS cannot be read: ${read.detail}`, known);
   const view = read.value;
   if (!view) return { ...rest, stuck: { reason: 'Missing', detail: 'the service no longer exists' } };
   if (isIdle(view) || (hasEnded(view, restart) && unread?.length === 0)) {
     const { followedAt, ...ended } = rest;
     return { ...ended, state: 'follows', at: followedAt ?? now.toISOString() };
   }
-  const failure = failureOf(view, { restart, ageMs });
-  if (!unread) return going('its task definition cannot be read', failure ?? known);
-  return going(progressOf(view, restart), unread.length > 0 ? hostNotRead(unread) : failure);
+  const failure = findFailure(view, { restart, ageMs });
+  if (!unread) return stillRolling('its task definition cannot be read', failure ?? known);
+  return stillRolling(describeProgress(view, restart), unread.length > 0 ? hostNotRead(unread) : failure);
 };
 
 /**
@@ -98,10 +101,13 @@ const hasEnded = ({ deployments: [only, ...others], desired }: ServiceView, rest
   only.running >= desired &&
   (only.rollout ?? 'COMPLETED') === 'COMPLETED';
 
-const failureOf = (view: ServiceView, { restart, ageMs }: { restart: Restart; ageMs: number }): Stuck | undefined => {
+const findFailure = (
+  view: ServiceView,
+  { restart, ageMs }: { restart: Restart; ageMs: number },
+): StuckReason | undefined => {
   const fresh = view.deployments.filter((each) => isFresh(each, restart));
   if (fresh.some(({ isPrimary }) => isPrimary)) {
-    const detail = whyFailing(view);
+    const detail = findDeploymentFailure(view);
     return detail === undefined ? undefined : { reason: 'TasksFail', detail };
   }
   // A rollback revives the old deployment with its remaining tasks.
@@ -113,17 +119,17 @@ const failureOf = (view: ServiceView, { restart, ageMs }: { restart: Restart; ag
 const withReason = (text: string, deployment: DeploymentView | undefined): string =>
   deployment?.rolloutReason ? `${text} (${deployment.rolloutReason})` : text;
 
-const hostNotRead = (caches: readonly string[]): Stuck => ({
+const hostNotRead = (caches: readonly string[]): StuckReason => ({
   reason: 'HostNotRead',
   detail: `the task definition does not read the host of ${caches.join(' and ')} from its parameter`,
 });
 
-const stalled = (progress: string): Stuck => ({
+const stalled = (progress: string): StuckReason => ({
   reason: 'Stalled',
   detail: `the rollout did not finish within ${stallMs / minuteMs} minutes: ${progress}`,
 });
 
-const progressOf = ({ deployments, desired, hasPauseHook }: ServiceView, restart: Restart): string => {
+const describeProgress = ({ deployments, desired, hasPauseHook }: ServiceView, restart: Restart): string => {
   const running = (isNew: boolean): number =>
     deployments.filter((each) => isFresh(each, restart) === isNew).reduce((sum, each) => sum + each.running, 0);
   const hook = hasPauseHook ? '. Its PAUSE hook may be waiting for you' : '';

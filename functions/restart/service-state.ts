@@ -1,13 +1,13 @@
-import type { SeenService } from '../contract/availability.ts';
+import type { ServiceObservation } from '../contract/availability.ts';
 import { type EcsService, serviceName } from '../contract/ecs-services.ts';
-import type { Obstacle } from '../contract/journal.ts';
+import type { FailoverBlocker } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import type { Restart, RestartNote, ServiceNote } from '../contract/restarts.ts';
-import { hasHost } from '../paging/lead/groups.ts';
+import type { Restart, RestartRecord, ServiceRecord } from '../contract/restarts.ts';
+import { usesCurrentEndpoint } from '../paging/lead/groups.ts';
 import type { CallResult } from '../ports.ts';
-import { ageOf, durationOf, minuteMs } from '../shared/time.ts';
-import { addressOf, hostIn } from './changes.ts';
+import { formatDuration, minuteMs, timestampAgeMs } from '../shared/time.ts';
+import { getRecordedHost, getTaskAddress } from './changes.ts';
 
 /**
  * Derives a service's state from its Region's restart record. Pages, gdf, the report and game days all use this
@@ -18,7 +18,7 @@ import { addressOf, hostIn } from './changes.ts';
 export const renewMs = 4.5 * minuteMs;
 const overdueMs = renewMs + 3 * minuteMs;
 
-export interface ServiceState extends Pick<SeenService, 'state'> {
+export interface ServiceState extends Pick<ServiceObservation, 'state'> {
   readonly detail: string;
 }
 
@@ -26,15 +26,15 @@ export interface ServiceState extends Pick<SeenService, 'state'> {
 export interface RegionServices {
   readonly region: Region;
   readonly services: readonly EcsService[];
-  readonly note: CallResult<RestartNote | undefined>;
+  readonly note: CallResult<RestartRecord | undefined>;
 }
 
-export interface PlacedState extends EcsService, SeenService, ServiceState {
+export interface RegionalServiceState extends EcsService, ServiceObservation, ServiceState {
   /** The problems that would hinder its next restart. Absent if none was found. */
-  readonly findings?: readonly Obstacle[];
+  readonly findings?: readonly FailoverBlocker[];
 }
 
-interface Question {
+interface ServiceStateInput {
   readonly regions: readonly RegionServices[];
   /** The parameter with the highest epoch in any Region. A Region that has just recovered may have an older one. */
   readonly published: PublishedEndpoint | undefined;
@@ -42,9 +42,9 @@ interface Question {
 }
 
 /** Returns the state of each service of a datastore or cache. */
-export const statesIn = ({ regions, published, now }: Question): readonly PlacedState[] =>
+export const listServiceStates = ({ regions, published, now }: ServiceStateInput): readonly RegionalServiceState[] =>
   regions.flatMap(({ region, services, note }) =>
-    services.map((service): PlacedState => {
+    services.map((service): RegionalServiceState => {
       const unknown = (detail: string) => ({ ...service, region, state: 'unknown', detail }) as const;
       if (note.outcome === 'dark') return { ...unknown('its Region is not responding'), isSilent: true };
       if (note.outcome !== 'answered') return unknown(`the Restart record cannot be read: ${note.detail}`);
@@ -56,17 +56,17 @@ export const statesIn = ({ regions, published, now }: Question): readonly Placed
   );
 
 /** Whether the scheduled pass has stopped running. */
-export const isOverdue = ({ checkedAt }: RestartNote, now: Date): boolean =>
-  checkedAt !== undefined && ageOf(checkedAt, now.getTime()) > overdueMs;
+export const isOverdue = ({ checkedAt }: RestartRecord, now: Date): boolean =>
+  checkedAt !== undefined && timestampAgeMs(checkedAt, now.getTime()) > overdueMs;
 
 export const serviceState = (
-  note: RestartNote | undefined,
+  note: RestartRecord | undefined,
   { service, published, now }: { service: EcsService; published: PublishedEndpoint; now: Date },
 ): ServiceState => {
-  const host = note && hostIn(note, published.datastore);
+  const host = note && getRecordedHost(note, published.datastore);
   if (!note || !host) return { state: 'unknown', detail: 'Restart has not recorded a host in that Region yet' };
   if (isOverdue(note, now)) return { state: 'unknown', detail: 'Restart has not run in that Region recently' };
-  if (host.address !== addressOf(published))
+  if (host.address !== getTaskAddress(published))
     return { state: 'behind', detail: `new tasks in that Region still get ${host.address}` };
   return stateOfService({ ...note.services[serviceName(service)] });
 };
@@ -74,11 +74,11 @@ export const serviceState = (
 export const noTasks = 'it has no tasks';
 
 /** Returns a service's state relative to the hosts that its own Region publishes. */
-export const stateOfService = ({ restart, isIdle, otherHost }: ServiceNote): ServiceState => {
+export const stateOfService = ({ restart, isIdle, otherHost }: ServiceRecord): ServiceState => {
   const found: ServiceState = restart
     ? stateOfRestart(restart)
     : { state: 'unchanged', detail: 'the host has not changed since it was listed' };
-  if (!hasHost(found)) return found;
+  if (!usesCurrentEndpoint(found)) return found;
   if (isIdle) return { ...found, detail: noTasks };
   return otherHost === undefined ? found : { ...found, detail: `${found.detail}, but ${otherHost}` };
 };
@@ -88,7 +88,7 @@ export const stateOfRestart = ({ state, stuck, progress, changedAt, at }: Restar
   if (state === 'follows')
     return {
       state,
-      detail: `the last old task had stopped ${durationOf(Date.parse(at) - Date.parse(changedAt))} after the change`,
+      detail: `the last old task had stopped ${formatDuration(Date.parse(at) - Date.parse(changedAt))} after the change`,
     };
   if (stuck) return { state: 'stuck', detail: stuck.detail };
   return {
@@ -107,5 +107,5 @@ const verbs: Readonly<Record<ServiceState['state'], string>> = {
 };
 
 /** Formats a state as `production/web in us-west-2 is restarting: …`, without a full stop. */
-export const lineOf = (each: PlacedState): string =>
+export const formatServiceState = (each: RegionalServiceState): string =>
   `${serviceName(each)} in ${each.region} ${verbs[each.state]}: ${each.detail}`;

@@ -13,7 +13,7 @@ export interface Publication {
   readonly host: Host | undefined;
   /** The IDs of its clusters in all Regions. */
   readonly ids: readonly string[];
-  readonly hasIamLogin: boolean;
+  readonly usesIamAuth: boolean;
 }
 
 export interface Definition {
@@ -26,7 +26,10 @@ export interface Definition {
  * Returns the given parameters that a container reads. A `valueFrom` with a version or a label never changes, so it
  * does not count.
  */
-export const readAmong = ({ containers, region, account }: Definition, parameters: readonly string[]): string[] => {
+export const filterReadParameters = (
+  { containers, region, account }: Definition,
+  parameters: readonly string[],
+): string[] => {
   const arn = new RegExp(`^arn:[\\w-]+:ssm:${region}:${account}:parameter`);
   const read = containers.flatMap(({ reads }) => reads.map((from) => from.replace(arn, '')));
   return parameters.filter((name) => read.includes(name));
@@ -34,9 +37,10 @@ export const readAmong = ({ containers, region, account }: Definition, parameter
 
 /** The JSON parameter contains every value, so it always counts. */
 export const readsOneOf = (definition: Definition, cache: string, members: readonly PlainMember[]): boolean =>
-  readAmong(definition, [names.endpointParameter(cache), ...parametersOf(cache, members)]).length > 0;
+  filterReadParameters(definition, [names.endpointParameter(cache), ...toPlainParameterNames(cache, members)]).length >
+  0;
 
-export const parametersOf = (cache: string, members: readonly PlainMember[]): readonly string[] =>
+export const toPlainParameterNames = (cache: string, members: readonly PlainMember[]): readonly string[] =>
   members.map((member) => names.plainParameter(cache, member));
 
 /** The plain parameters that may contain a host. */
@@ -60,7 +64,7 @@ export interface FixedInContainer extends FixedHost {
 }
 
 /** Lists this cache's hosts that are hard-coded in the task definition. */
-export const fixedHostsOf = ({ containers }: Definition, { host, ids }: Publication): readonly FixedInContainer[] =>
+export const listFixedHosts = ({ containers }: Definition, { host, ids }: Publication): readonly FixedInContainer[] =>
   containers.flatMap(({ name, fixedHosts }) =>
     fixedHosts
       .filter((each) => ids.some((id) => isHostOfCluster(id, each.host)))
@@ -70,8 +74,8 @@ export const fixedHostsOf = ({ containers }: Definition, { host, ids }: Publicat
 
 /** Whether a new task gets the currently published host. A hard-coded host works until the next cutover. */
 export const getsHost = (definition: Definition, publication: Publication): boolean =>
-  readsHost(definition, publication) || fixedHostsOf(definition, publication).some(({ isInUse }) => isInUse);
+  readsHost(definition, publication) || listFixedHosts(definition, publication).some(({ isInUse }) => isInUse);
 
 /** For example, `QUEUE_URL of its container worker`. */
-export const placeOfFixed = ({ variable = 'the command', container }: FixedInContainer): string =>
+export const describeFixedHostLocation = ({ variable = 'the command', container }: FixedInContainer): string =>
   `${variable} of its container ${container}`;

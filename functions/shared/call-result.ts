@@ -1,7 +1,7 @@
 import { isThrottlingError } from '@smithy/core/retry';
 import { plainLine } from '../contract/plain-line.ts';
 import type { CallResult } from '../ports.ts';
-import { describeFailure, isNetworkFailure, messageOf, plainMessage } from './errors.ts';
+import { describeFailure, getErrorMessage, isNetworkFailure, plainMessage } from './errors.ts';
 
 /** What a failed call proves about the remote side: `dark` (unreachable), `refused` (alive) or `unknown` (nothing). */
 export type FailureKind = 'dark' | 'refused' | 'unknown';
@@ -20,34 +20,34 @@ export const isThrottled = (error: unknown): boolean => isThrottlingError(Object
  * failure, a timeout or a 5xx. A 4xx counts as a response, even if the call was denied or throttled. Anything else,
  * such as a fault on our side, is `unknown`.
  */
-export const failureKindOf = (error: unknown): FailureKind => {
+export const classifyCallFailure = (error: unknown): FailureKind => {
   if (typeof error !== 'object' || error === null) return 'unknown';
 
-  const { name, code, status, parts } = shapeOf(error);
+  const { name, code, status, parts } = errorFields(error);
   if (isThrottled(error)) return 'refused';
-  if (status !== undefined) return kindOfStatus(status);
-  if (parts.length > 0) return parts.every((part) => failureKindOf(part) === 'dark') ? 'dark' : 'unknown';
+  if (status !== undefined) return classifyStatus(status);
+  if (parts.length > 0) return parts.every((part) => classifyCallFailure(part) === 'dark') ? 'dark' : 'unknown';
   if (name === 'TimeoutError' || (code !== undefined && isNetworkFailure(code))) return 'dark';
-  return 'cause' in error ? failureKindOf(error.cause) : 'unknown';
+  return 'cause' in error ? classifyCallFailure(error.cause) : 'unknown';
 };
 
 /** Runs one call, and converts an error into what it proves about the remote side. Never rejects. */
-export const attempt = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
+export const attempt = async <T>(call: () => Promise<T>): Promise<CallResult<T>> => {
   try {
-    return { outcome: 'answered', value: await ask() };
+    return { outcome: 'answered', value: await call() };
   } catch (error) {
-    return { outcome: failureKindOf(error), detail: oneSentence(error), ...codeOf(error) };
+    return { outcome: classifyCallFailure(error), detail: summariseError(error), ...errorCodeField(error) };
   }
 };
 
 /** A response that the SDK could not parse also has a status. A 200 with unreadable content proves nothing. */
-const kindOfStatus = (status: number): FailureKind => {
+const classifyStatus = (status: number): FailureKind => {
   if (status >= 500 && status <= 599) return 'dark';
   return status >= 400 && status <= 499 ? 'refused' : 'unknown';
 };
 
 /** Extracts the relevant fields of an SDK or Node error, if they have the expected type. */
-const shapeOf = (error: object) => ({
+const errorFields = (error: object) => ({
   name: 'name' in error && typeof error.name === 'string' ? error.name : undefined,
   code: 'code' in error && typeof error.code === 'string' ? error.code : undefined,
   status: '$metadata' in error ? Number(Object(error.$metadata).httpStatusCode) || undefined : undefined,
@@ -56,16 +56,16 @@ const shapeOf = (error: object) => ({
 });
 
 /** The generic name `Error` is not used as a code. */
-const codeOf = (error: unknown): { readonly code?: string } => {
-  const { name, code = name } = shapeOf(Object(error));
+const errorCodeField = (error: unknown): { readonly code?: string } => {
+  const { name, code = name } = errorFields(Object(error));
   return code === undefined || code === 'Error' ? {} : { code };
 };
 
-const oneSentence = (error: unknown): string => {
+const summariseError = (error: unknown): string => {
   if (typeof error !== 'object' || error === null || !('message' in error))
     return plainLine(String(error).slice(0, 300));
   const first = String(error.message).split('\n', 1).join();
-  const { name = 'Error' } = shapeOf(error);
+  const { name = 'Error' } = errorFields(error);
   // A denial contains up to three ARNs, and only identifies the denying policy at the very end.
   return plainLine(describeFailure({ name, message: first || 'no message' }).slice(0, isDenial(name) ? 1000 : 300));
 };
@@ -74,11 +74,11 @@ const oneSentence = (error: unknown): string => {
  * Calls another function. If that function fails, the result is `unknown`, never "down", because a failed observer is
  * not evidence of an outage.
  */
-export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
+export const attemptOrUnknown = async <T>(call: () => Promise<T>): Promise<CallResult<T>> => {
   try {
-    return { outcome: 'answered', value: await ask() };
+    return { outcome: 'answered', value: await call() };
   } catch (error) {
-    return { outcome: 'unknown', detail: plainMessage(messageOf(error)), ...codeOf(error) };
+    return { outcome: 'unknown', detail: plainMessage(getErrorMessage(error)), ...errorCodeField(error) };
   }
 };
 

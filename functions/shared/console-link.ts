@@ -10,19 +10,19 @@ const domains: Readonly<Record<string, string>> = {
 
 /** Builds the AWS console link for an execution. */
 export const executionLink = (arn: string): string | undefined =>
-  linkTo(regionOf(arn), `v2/executions/details/${escaped(arn)}`);
+  linkTo(arnRegion(arn), `v2/executions/details/${escapeArn(arn)}`);
 
 /** Builds the link to a workflow's state machine, in the same deployment and Region as a `failover` execution. */
 export const workflowLink = (name: string, execution: string): string | undefined =>
   linkTo(
-    regionOf(execution),
+    arnRegion(execution),
     `statemachines/view/${execution.replace(/:execution:([^:]*)failover:.*/, `:stateMachine:$1${name}`)}`,
   );
 
 /** Builds the link to a Region's list of state machines. */
 export const workflowsLink = (region: string): string | undefined => linkTo(region, 'statemachines');
 
-const regionOf = (arn: string): string => arn.split(':')[3] ?? '';
+const arnRegion = (arn: string): string => arn.split(':')[3] ?? '';
 
 /** Uses the Region's own console host, so that the link does not depend on a Region that is down. */
 const linkTo = (region: string, view: string): string | undefined => {
@@ -34,5 +34,5 @@ const linkTo = (region: string, view: string): string | undefined => {
  * Users choose execution names, so every character that could end the link in an email or be interpreted in a chat is
  * escaped.
  */
-const escaped = (arn: string): string =>
-  arn.replace(/[^\w:-]/gu, (sign) => Buffer.from(sign).toString('hex').toUpperCase().replace(/../g, '%$&'));
+const escapeArn = (arn: string): string =>
+  arn.replace(/[^\w:-]/gu, (character) => Buffer.from(character).toString('hex').toUpperCase().replace(/../g, '%$&'));

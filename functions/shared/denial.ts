@@ -9,8 +9,8 @@ import { unnamedDeployment } from '../contract/deployment.ts';
  * The result is only for display, and never drives a decision. AWS only reports the policy type in the message, in this
  * format: https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot_access-denied.html
  */
-export const policyInTheWay = (text: string): string | undefined => {
-  const action = deniedIn(text)?.action ?? 'the call';
+export const describeBlockingPolicy = (text: string): string | undefined => {
+  const action = parseDeniedAction(text)?.action ?? 'the call';
   const explicit = /with an explicit deny(?: in (an? [\w -]*?(?:policy|boundary))(?:: (arn:\S*\w))?)?/.exec(text);
   if (explicit) {
     const [, type = 'a policy', arn] = explicit;
@@ -23,7 +23,9 @@ export const policyInTheWay = (text: string): string | undefined => {
 };
 
 /** Parses the action and resource from an AWS access denied message. */
-export const deniedIn = (text: string): { readonly action: string; readonly resource?: string } | undefined => {
+export const parseDeniedAction = (
+  text: string,
+): { readonly action: string; readonly resource?: string } | undefined => {
   const [, action, resource] = /not authorized to perform: ([\w:-]+)(?: on resource: (\S+))?/.exec(text) ?? [];
   return action === undefined ? undefined : { action, ...(resource !== undefined && { resource }) };
 };
@@ -34,12 +36,12 @@ const remedyFor = (type: string): string =>
   } must change it`;
 
 /** Returns a line about the policy that denied a call, if the facts quote such a denial. */
-export const onDenial = (facts: readonly Advice[]): readonly string[] =>
+export const denialLines = (facts: readonly Advice[]): readonly string[] =>
   facts
     // The note for an unreadable automation switch contains the AWS message, so quotations also count if they contain
     // AWS's wording.
     .map((fact) => print(unnamedDeployment, fact))
     .filter((fact) => fact.includes('not authorized'))
-    .flatMap((fact) => policyInTheWay(fact) ?? [])
+    .flatMap((fact) => describeBlockingPolicy(fact) ?? [])
     .slice(0, 1)
     .map((policy) => `Access is denied: ${policy}.`);

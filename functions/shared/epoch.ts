@@ -37,9 +37,9 @@ export const epochAbove = (
   region: Region,
   unread: readonly Region[] = [],
 ): Epoch | undefined => {
-  const isAboveThem = unread.every((other) => other < region);
-  const room = isAboveThem ? Math.max(1, unread.length) : unread.length + 1;
-  const counter = (highest?.counter ?? 0) + room;
+  const sortsLast = unread.every((other) => other < region);
+  const increment = sortsLast ? Math.max(1, unread.length) : unread.length + 1;
+  const counter = (highest?.counter ?? 0) + increment;
   return counter <= highestCounter ? { counter, region } : undefined;
 };
 
@@ -57,9 +57,9 @@ const counterZeroAt = Date.parse('2026-01-01T00:00:00Z');
 /**
  * A client may store the counter as a signed 32-bit integer, which lasts until 2094. A clock beyond that is ignored.
  */
-const highestDated = 2 ** 31 - 1;
+const maxClockCounter = 2 ** 31 - 1;
 
-interface Move {
+interface Cutover {
   readonly region: Region;
   readonly unread: readonly Region[];
   /**
@@ -70,17 +70,17 @@ interface Move {
 }
 
 /** Like `nextEpoch`, but the counter is at least the number of seconds since 2026, as in a hybrid logical clock. */
-export const epochOfMove = (highest: Epoch | undefined, { region, unread, at = counterZeroAt }: Move): Epoch => {
+export const cutoverEpoch = (highest: Epoch | undefined, { region, unread, at = counterZeroAt }: Cutover): Epoch => {
   const next = nextEpoch(highest, region, unread);
   const seconds = Math.floor((at - counterZeroAt) / 1000);
-  return seconds > next.counter && seconds <= highestDated ? { counter: seconds, region } : next;
+  return seconds > next.counter && seconds <= maxClockCounter ? { counter: seconds, region } : next;
 };
 
 /**
  * Returns the time of an epoch's cutover, as a Unix timestamp in milliseconds. An epoch that was not derived from the
  * clock gives an earlier time.
  */
-export const timeOfMove = ({ counter }: Epoch): number => counterZeroAt + counter * 1000;
+export const epochTime = ({ counter }: Epoch): number => counterZeroAt + counter * 1000;
 
 /** Formats an epoch for messages and TXT records, for example `7 us-west-2`. */
 export const formatEpoch = ({ counter, region }: Epoch): string => `${counter} ${region}`;

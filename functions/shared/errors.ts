@@ -7,7 +7,7 @@ import type { CaughtError } from '../contract/run-state.ts';
 export const errorMessage = (error: CaughtError): string => parseCause(error).message;
 
 /** Returns the remedy for one of this project's errors. Undefined for any other error. */
-export const remedyOf = (name: string): Advice | undefined =>
+export const getRemedy = (name: string): Advice | undefined =>
   Object.values(catalogue)
     .map((Failure) => new Failure(''))
     .find((failure) => failure.name === name)?.remedy;
@@ -36,15 +36,15 @@ const families = /^(ERR_TLS_|ERR_SSL_|UND_ERR_|CERT_|UNABLE_TO_|SELF_SIGNED_|DEP
 /** Whether an error code means that the remote side was unreachable, as opposed to responding with an error. */
 export const isNetworkFailure = (code: string): boolean => codes.has(code) || families.test(code);
 
-const unanswered = /(socket did not establish a connection|request has exceeded the configured)/;
+const sdkTimeoutPattern = /(socket did not establish a connection|request has exceeded the configured)/;
 
 /**
  * If a request times out, the SDK's message describes the SDK's own settings. This replaces it with something more
  * useful.
  */
-export const plainMessage = (message: string): string => (unanswered.test(message) ? noAnswer : message);
+export const plainMessage = (message: string): string => (sdkTimeoutPattern.test(message) ? timeoutText : message);
 
-const noAnswer = 'no response in time';
+const timeoutText = 'no response in time';
 
 const networkTexts: Readonly<Record<string, string>> = {
   EAI_AGAIN: 'DNS is not responding',
@@ -54,7 +54,7 @@ const networkTexts: Readonly<Record<string, string>> = {
   ENETUNREACH: 'the network cannot be reached',
   ENOTFOUND: 'the name does not resolve',
   EPIPE: 'the connection was broken',
-  ETIMEDOUT: noAnswer,
+  ETIMEDOUT: timeoutText,
 };
 
 /** The format of Node's network errors: the system call, the code and optionally the address. */
@@ -75,14 +75,14 @@ export const describeFailure = ({ name, message }: { readonly name: string; read
 /** Describes an error that Step Functions caught. */
 export const describeCaught = (error: CaughtError): string =>
   error.Error === 'States.Timeout'
-    ? `${noAnswer} (States.Timeout)`
+    ? `${timeoutText} (States.Timeout)`
     : describeFailure({ name: error.Error, message: errorMessage(error) });
 
 /**
  * The SDK names of the errors with which ElastiCache rejects a promotion or separation.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_FailoverGlobalReplicationGroup.html
  */
-const refusals: readonly string[] = [
+const rejectionErrors: readonly string[] = [
   'GlobalReplicationGroupNotFoundFault',
   'InvalidGlobalReplicationGroupStateFault',
   'InvalidParameterValueException',
@@ -106,16 +106,17 @@ export const provesSafeToRepeat = (name: string | undefined): boolean =>
  * Whether ElastiCache rejected the call, so that it had no effect. After a timeout, a connection reset or a 5xx, the
  * effect is unknown.
  */
-export const isRefusal = ({ Error: name }: CaughtError): boolean => refusals.includes(name) || provesSafeToRepeat(name);
+export const isRejectedCall = ({ Error: name }: CaughtError): boolean =>
+  rejectionErrors.includes(name) || provesSafeToRepeat(name);
 
 /** Whether the call that threw was rejected or never sent. */
-export const wasWithoutEffect = (error: unknown): boolean =>
+export const callHadNoEffect = (error: unknown): boolean =>
   error instanceof catalogue.PlanChanged ||
   error instanceof catalogue.ClaimLost ||
-  (error instanceof Error && isRefusal({ Error: error.name }));
+  (error instanceof Error && isRejectedCall({ Error: error.name }));
 
 /** Returns the message of any thrown value. */
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+export const getErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Describes any thrown value for operators. */
 export const describeError = (error: unknown): string =>

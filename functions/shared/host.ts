@@ -4,16 +4,16 @@ export const normalizeHost = (host: string): string => host.toLowerCase().replac
 /**
  * A serverless cache's first label contains its name and a hash: `carts-x1y2z3.serverless.use1.cache.amazonaws.com`.
  */
-const ofServerless = /^([^.]+)-[^.-]+\.(?:public\.)?serverless\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
-const ofNodes = /^(?:master\.|clustercfg\.)?([^.]+)\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
+const serverlessHostPattern = /^([^.]+)-[^.-]+\.(?:public\.)?serverless\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
+const nodeHostPattern = /^(?:master\.|clustercfg\.)?([^.]+)\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
 
 /** Extracts the cluster id from an endpoint's host name. Undefined if it is not an ElastiCache host name. */
-export const groupIdOf = (host: string): string | undefined => {
+export const clusterIdFromHost = (host: string): string | undefined => {
   const name = normalizeHost(host);
-  return (ofServerless.exec(name) ?? ofNodes.exec(name))?.[1];
+  return (serverlessHostPattern.exec(name) ?? nodeHostPattern.exec(name))?.[1];
 };
 
-export const isServerlessHost = (host: string): boolean => ofServerless.test(normalizeHost(host));
+export const isServerlessHost = (host: string): boolean => serverlessHostPattern.test(normalizeHost(host));
 
 /**
  * Whether a host is the public endpoint of a serverless cache. The SDK does not have the `ConnectionType` field yet.
@@ -23,18 +23,18 @@ export const isPublicHost = (host = ''): boolean => /^[^.]+\.public\.serverless\
 
 /** Whether a host name is an ElastiCache endpoint of this replication group. */
 export const isEndpointOf = (replicationGroupId: string | undefined, host: string): boolean =>
-  replicationGroupId !== undefined && groupIdOf(host) === replicationGroupId;
+  replicationGroupId !== undefined && clusterIdFromHost(host) === replicationGroupId;
 
 /**
  * Whether a host name is any of this cluster's hosts, including its reader endpoint and individual nodes. Ids contain
  * no special characters.
  */
 export const isHostOfCluster = (id: string, host: string): boolean =>
-  new RegExp(`^${id}(-ro|(-\\d{4})?-\\d{3})?$`).test(groupIdOf(host.replace(/^replica\./, '')) ?? '');
+  new RegExp(`^${id}(-ro|(-\\d{4})?-\\d{3})?$`).test(clusterIdFromHost(host.replace(/^replica\./, '')) ?? '');
 
 /**
  * Extracts the wanted hosts from text such as a URL, without duplicates. Nothing else is returned, because the text may
  * contain a password.
  */
-export const hostsIn = (text: string, isWanted: (host: string) => boolean): readonly string[] =>
+export const extractHosts = (text: string, isWanted: (host: string) => boolean): readonly string[] =>
   [...new Set(text.split(/[^\w.-]+/).map(normalizeHost))].filter(isWanted);

@@ -14,41 +14,41 @@ export interface CacheFailure {
 }
 
 /** Part of a response from `TouchCache` or `FenceCache`. Its `detail` quotes the server. */
-interface Failed {
+interface FailedCommand {
   readonly refusal?: string | undefined;
   readonly detail?: string | undefined;
 }
 
 /** An access string does not allow a command, or `rename-commands` has renamed it. */
 const commandRefusals: readonly string[] = ['NOPERM', 'UNKNOWNCOMMAND'];
-const loginRefusals: readonly string[] = ['NOAUTH', 'WRONGPASS', ...commandRefusals];
+const authErrors: readonly string[] = ['NOAUTH', 'WRONGPASS', ...commandRefusals];
 
 /**
  * Whether a cache rejects our credentials, or denies our user a command. This proves nothing about clients, which may
  * use different credentials.
  */
-export const isLoginRefusal = (refusal: string | undefined): refusal is string =>
-  refusal !== undefined && loginRefusals.includes(refusal);
+export const isAuthError = (refusal: string | undefined): refusal is string =>
+  refusal !== undefined && authErrors.includes(refusal);
 
 /**
  * Errors that every client of a shard receives. READONLY and MOVED are excluded, because another node may accept the
  * write.
  */
-const refusedToAll: readonly string[] = ['OOM', 'CLUSTERDOWN', 'LOADING', 'NOREPLICAS', 'MISCONF'];
+const errorsForAllClients: readonly string[] = ['OOM', 'CLUSTERDOWN', 'LOADING', 'NOREPLICAS', 'MISCONF'];
 
 /** Whether a failed write shows that its shard does not accept writes. */
 export const stopsWrites = ({ reach, refusal = '' }: CacheFailure): boolean =>
-  reach === 'unreachable' || refusedToAll.includes(refusal);
+  reach === 'unreachable' || errorsForAllClients.includes(refusal);
 
 /** Finds one of the errors that affect all clients in an error message, which is all that Step Functions passes on. */
-export const refusalQuotedIn = (message: string): string | undefined =>
-  message.match(/\b[A-Z]+\b/g)?.find((word) => refusedToAll.includes(word));
+export const findQuotedErrorCode = (message: string): string | undefined =>
+  message.match(/\b[A-Z]+\b/g)?.find((word) => errorsForAllClients.includes(word));
 
 /** Whether a cache rejects writes because its memory is full. */
 export const isFull = (refusal: string | undefined): boolean => refusal === 'OOM';
 
 /** Describes a rejected write. The text follows "responds with". */
-export const describeRefusal = ({ refusal, detail }: Failed & { readonly refusal: string }): string =>
+export const describeRefusal = ({ refusal, detail }: FailedCommand & { readonly refusal: string }): string =>
   `${refusal} to a write${causes[refusal] ?? (refusal === 'ERR' && detail ? ` (${detail})` : '')}`;
 
 const causes: Readonly<Record<string, string>> = {
@@ -58,49 +58,49 @@ const causes: Readonly<Record<string, string>> = {
 };
 
 /** Describes why a command failed. If the error code does not identify the cause, the server's reply is used. */
-export const whyFailed = ({ refusal, detail }: Failed = {}): string =>
+export const describeCommandFailure = ({ refusal, detail }: FailedCommand = {}): string =>
   refusal === undefined || refusal === 'ERR' || commandRefusals.includes(refusal)
     ? (detail ?? refusal ?? 'no response')
     : `${refusal}${causes[refusal] ?? ''}`;
 
-export const refusesLogin = 'rejects the credentials';
+export const rejectsCredentials = 'rejects the credentials';
 
 /**
- * Describes an error for which `isLoginRefusal` is true. The text follows the name of a cache. Undefined for any other
+ * Describes an error for which `isAuthError` is true. The text follows the name of a cache. Undefined for any other
  * response.
  */
-export const describeLoginRefusal = ({ refusal, detail }: Failed): string | undefined =>
-  isLoginRefusal(refusal)
-    ? `${commandRefusals.includes(refusal) ? 'rejects a command' : refusesLogin} from TouchCache: ${whyFailed({ refusal, detail })}`
+export const describeAuthError = ({ refusal, detail }: FailedCommand): string | undefined =>
+  isAuthError(refusal)
+    ? `${commandRefusals.includes(refusal) ? 'rejects a command' : rejectsCredentials} from TouchCache: ${describeCommandFailure({ refusal, detail })}`
     : undefined;
 
 /** The ioredis messages for a connection that closed during a command. */
-const closed = /^(Connection is closed|Stream isn't writeable)/;
+const closedConnectionPattern = /^(Connection is closed|Stream isn't writeable)/;
 
 /**
  * Classifies what a failure proves about the cache. Any error reply from the server (READONLY, LOADING, OOM, NOAUTH, …)
  * means `alive`. `unreachable` means that the connection could not be established, broke or timed out. Anything else,
  * such as a malformed reply, is `unknown`.
  */
-export const cacheFailureOf = (error: unknown): CacheFailure => {
-  const { name, message, code } = textsOf(error);
+export const classifyCacheFailure = (error: unknown): CacheFailure => {
+  const { name, message, code } = errorFields(error);
   const reply = message.replace(/, with args beginning with:.*/s, '');
   const detail = plainLine((name === 'ReplyError' ? reply : describeFailure({ name, message })).slice(0, 200));
-  if (name === 'ReplyError') return { reach: 'alive', refusal: errorCodeOf(message), detail };
+  if (name === 'ReplyError') return { reach: 'alive', refusal: parseErrorCode(message), detail };
   if (code === 'ENOTFOUND') return { reach: 'unreachable', code: 'NoSuchHost', detail };
   return { reach: isUnreachable(error) ? 'unreachable' : 'unknown', detail };
 };
 
 const isUnreachable = (error: unknown): boolean => {
-  const { name, message, code, errors } = textsOf(error);
+  const { name, message, code, errors } = errorFields(error);
   // If several addresses were tried, each has its own error.
   if (errors.length > 0) return errors.every(isUnreachable);
-  return name === 'TimeoutError' || closed.test(message) || isNetworkFailure(code);
+  return name === 'TimeoutError' || closedConnectionPattern.test(message) || isNetworkFailure(code);
 };
 
 /** Returns the error code of a rejected command. Rethrows the error if it is not a server reply. */
 export const refusalOrThrow = (error: unknown): string => {
-  const { refusal } = cacheFailureOf(error);
+  const { refusal } = classifyCacheFailure(error);
   if (refusal === undefined) throw error;
   return refusal;
 };
@@ -108,7 +108,7 @@ export const refusalOrThrow = (error: unknown): string => {
 /**
  * Reads an error's fields as strings. This avoids `instanceof`, because errors may come from other realms and packages.
  */
-const textsOf = (error: unknown) => {
+const errorFields = (error: unknown) => {
   const { name = 'Error', message = '', code, errors } = Object(error);
   const text = typeof error === 'string' ? error : String(message);
   return { name: String(name), message: text, code: String(code), errors: Array.isArray(errors) ? errors : [] };
@@ -118,7 +118,7 @@ const textsOf = (error: unknown) => {
  * Returns the error code, which is the first word of an error reply. Older servers send some errors as a sentence after
  * ERR.
  */
-const errorCodeOf = (message: string): string => {
+const parseErrorCode = (message: string): string => {
   if (/max number of clients/i.test(message)) return 'MAXCLIENTS';
   if (/^-?ERR unknown (sub)?command/i.test(message)) return 'UNKNOWNCOMMAND';
   // A script error has the code somewhere in its text.

@@ -27,11 +27,11 @@ export const isIdleGrowth = (bytes: number, ms: number): boolean => {
 };
 
 /** Parses `INFO replication`. https://valkey.io/commands/info/ */
-export const replicationOfInfo = (info: string): Replication => {
+export const parseReplicationInfo = (info: string): Replication => {
   const fields = new Map(
     info.split(/\r?\n/).map((line) => [line.split(':', 1).join(), line.slice(line.indexOf(':') + 1)]),
   );
-  const role = roleOf(fields.get('role'));
+  const role = toRole(fields.get('role'));
   const position = fields.get(role === 'slave' ? 'slave_repl_offset' : 'master_repl_offset') ?? '';
   const stream = fields.get('master_replid') ?? '';
   // A stream id has 40 hexadecimal digits, and a position counts bytes from zero. Implausible values are discarded.
@@ -40,8 +40,8 @@ export const replicationOfInfo = (info: string): Replication => {
   // ago.
   const isCopying = role === 'slave' && /^\d$/.test(fields.get('master_sync_last_io_seconds_ago') ?? '');
   // The value is -1 while the link is down.
-  const heardAgo = Number(fields.get('master_last_io_seconds_ago'));
-  const isSilent = role === 'slave' && (heardAgo < 0 || heardAgo > pingEverySeconds);
+  const lastIoSeconds = Number(fields.get('master_last_io_seconds_ago'));
+  const isSilent = role === 'slave' && (lastIoSeconds < 0 || lastIoSeconds > pingEverySeconds);
   return {
     role,
     ...(isSilent && { silent: true }),
@@ -54,8 +54,8 @@ export const replicationOfInfo = (info: string): Replication => {
  * Parses the reply to `ROLE`. The offset is omitted, because the reply does not identify the replication stream and
  * offsets are only comparable within one stream.
  */
-export const replicationOfRole = (answer: unknown): Replication => ({
-  role: roleOf(Array.isArray(answer) ? answer[0] : undefined),
+export const parseRoleReply = (reply: unknown): Replication => ({
+  role: toRole(Array.isArray(reply) ? reply[0] : undefined),
 });
 
-const roleOf = (role: unknown): Replication['role'] => (role === 'master' || role === 'slave' ? role : 'unknown');
+const toRole = (role: unknown): Replication['role'] => (role === 'master' || role === 'slave' ? role : 'unknown');

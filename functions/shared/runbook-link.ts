@@ -1,5 +1,5 @@
 /** The runbook section for all failures that are not in the error catalogue. */
-export const anotherError = 'Another error';
+export const otherErrorSection = 'Another error';
 
 /** The runbook section on what to do after a separation. */
-export const rebuilding = 'Rebuild after a separation';
+export const rebuildSection = 'Rebuild after a separation';

@@ -1,15 +1,15 @@
 import type { CallResult, Ports } from '../ports.ts';
 import { isThrottled } from './call-result.ts';
 
-type Pace = Pick<Ports, 'clock'> & { readonly maxPauseMs?: number; readonly maxRetryMs?: number };
+type RetryOptions = Pick<Ports, 'clock'> & { readonly maxPauseMs?: number; readonly maxRetryMs?: number };
 
 /**
  * Retries a call for a few seconds while AWS throttles it. Quotas apply to the whole account, and when a Region goes
  * down, the runs for all of its datastores need them in the same second. A throttled call had no effect, so writes can
  * also be retried.
  */
-export const whileThrottled = async <T>(pace: Pace, call: () => Promise<T>): Promise<T> => {
-  const pause = pausesOf(pace);
+export const whileThrottled = async <T>(options: RetryOptions, call: () => Promise<T>): Promise<T> => {
+  const pause = createBackoff(options);
   for (;;) {
     try {
       return await call();
@@ -29,8 +29,11 @@ const isContended = (error: unknown): boolean => Object(error).name === 'TooMany
  * Like `whileThrottled`, for a read that returns its failure as a result. The adapters do not retry reads from another
  * Region.
  */
-export const readWhileThrottled = async <T>(pace: Pace, read: () => Promise<CallResult<T>>): Promise<CallResult<T>> => {
-  const pause = pausesOf(pace);
+export const readWhileThrottled = async <T>(
+  options: RetryOptions,
+  read: () => Promise<CallResult<T>>,
+): Promise<CallResult<T>> => {
+  const pause = createBackoff(options);
   for (;;) {
     const result = await read();
     if (result.outcome === 'answered' || !isThrottled({ name: result.code }) || !(await pause())) return result;
@@ -38,7 +41,7 @@ export const readWhileThrottled = async <T>(pace: Pace, read: () => Promise<Call
 };
 
 /** Returns a function that waits before the next attempt, or returns false once the time is up. */
-const pausesOf = ({ clock, maxPauseMs = 1000, maxRetryMs = 4000 }: Pace): (() => Promise<boolean>) => {
+const createBackoff = ({ clock, maxPauseMs = 1000, maxRetryMs = 4000 }: RetryOptions): (() => Promise<boolean>) => {
   const startedAt = clock.now().getTime();
   return async () => {
     if (clock.now().getTime() - startedAt > maxRetryMs) return false;

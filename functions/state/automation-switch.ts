@@ -1,8 +1,8 @@
 import { Switch } from '../contract/operator-parameters.ts';
 import { Automation } from '../contract/policy.ts';
-import { problems } from '../contract/problems.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import type { CallResult, Parameter } from '../ports.ts';
-import { dateOf, dayMs } from '../shared/time.ts';
+import { dayMs, formatDateTime } from '../shared/time.ts';
 import type { Observation } from './observation.ts';
 
 /** Ordered from the most restrictive to the most permissive. */
@@ -12,7 +12,7 @@ const order: readonly Automation[] = ['off', 'observe', 'approve', 'auto'];
 export const maxSwitchDays = 30;
 
 /** The effective automation mode, with a note for operators about the automation switch. */
-export interface InForce {
+export interface EffectiveAutomation {
   readonly automation: Automation | 'unreadable';
   /**
    * Who set the switch, why, and until when. Alternatively, why it is unreadable, or that it has no effect. Absent if
@@ -27,57 +27,64 @@ export interface InForce {
  * `until`, the configured mode applies. A switch that cannot be read or parsed is `unreadable`, and no automatic run
  * may act.
  */
-export const automationInForce = (
+export const getEffectiveAutomation = (
   configured: Automation,
   { read, now }: { read: CallResult<Parameter | undefined>; now: Date },
-): InForce => {
+): EffectiveAutomation => {
   if (read.outcome !== 'answered') return { automation: 'unreadable', note: read.detail };
   if (read.value === undefined) return { automation: configured };
-  const asked = read.value.isEncrypted ? 'it is a SecureString, expected a String' : switchOf(read.value.value.trim());
-  if (typeof asked === 'string') return { automation: 'unreadable', note: asked };
+  const requested = read.value.isEncrypted
+    ? 'it is a SecureString, expected a String'
+    : parseSwitch(read.value.value.trim());
+  if (typeof requested === 'string') return { automation: 'unreadable', note: requested };
 
-  const left = asked.until === undefined ? undefined : Date.parse(asked.until) - now.getTime();
-  if (left !== undefined && left > maxSwitchDays * dayMs)
-    return { automation: 'unreadable', note: `until: ${asked.until} is more than ${maxSwitchDays} days away` };
-  const note = noteOf(asked);
-  if (left !== undefined && left <= 0)
+  const remainingMs = requested.until === undefined ? undefined : Date.parse(requested.until) - now.getTime();
+  if (remainingMs !== undefined && remainingMs > maxSwitchDays * dayMs)
+    return { automation: 'unreadable', note: `until: ${requested.until} is more than ${maxSwitchDays} days away` };
+  const note = formatNote(requested);
+  if (remainingMs !== undefined && remainingMs <= 0)
     return {
       automation: configured,
-      note: `the switch to ${asked.automation}${note} has expired: the configured mode applies`,
+      note: `the switch to ${requested.automation}${note} has expired: the configured mode applies`,
     };
-  if (order.indexOf(asked.automation) > order.indexOf(configured))
+  if (order.indexOf(requested.automation) > order.indexOf(configured))
     return {
       automation: configured,
-      note: `the switch to ${asked.automation}${note}: it cannot allow more than the configured mode`,
+      note: `the switch to ${requested.automation}${note}: it cannot allow more than the configured mode`,
     };
-  return { automation: asked.automation, ...(note && { note: note.slice(2) }) };
+  return { automation: requested.automation, ...(note && { note: note.slice(2) }) };
 };
 
 /** Parses the automation switch. If it is invalid, returns a string that explains why. */
-export const switchOf = (text: string): Switch | string => {
+export const parseSwitch = (text: string): Switch | string => {
   const mode = Automation.safeParse(text.toLowerCase());
   if (mode.success) return { automation: mode.data };
   if (!text.startsWith('{')) return `"${text.slice(0, 40)}" is not one of ${order.join(', ')}`;
   try {
     const parsed = Switch.safeParse(JSON.parse(text));
     if (parsed.success) return parsed.data;
-    return problems(parsed.error, 'the value');
+    return formatZodIssues(parsed.error, 'the value');
   } catch {
     return 'the value: it starts like JSON but is not valid JSON';
   }
 };
 
-const noteOf = ({ reason, by, until }: Switch): string =>
-  [by && `by ${by}`, until && `until ${dateOf(until)}`, reason].flatMap((part) => (part ? `, ${part}` : [])).join('');
+const formatNote = ({ reason, by, until }: Switch): string =>
+  [by && `by ${by}`, until && `until ${formatDateTime(until)}`, reason]
+    .flatMap((part) => (part ? `, ${part}` : []))
+    .join('');
 
 /** Describes the effective mode, for example `off (by ada, until 2026-11-24 10:00:00 UTC, maintenance)`. */
-export const describeSwitch = ({ automation, note }: InForce): string => {
+export const describeSwitch = ({ automation, note }: EffectiveAutomation): string => {
   const suffix = note === undefined ? '' : ` (${note})`;
   return automation === 'unreadable' ? `unreadable${suffix}, which counts as off` : `${automation}${suffix}`;
 };
 
 /** Returns the effective mode from an observation. */
-export const inForceOf = ({ automation, switchNote }: Pick<Observation, 'automation' | 'switchNote'>): InForce => ({
+export const observedAutomation = ({
+  automation,
+  switchNote,
+}: Pick<Observation, 'automation' | 'switchNote'>): EffectiveAutomation => ({
   automation,
   ...(switchNote !== undefined && { note: switchNote }),
 });

@@ -1,10 +1,10 @@
 import { ClaimLost } from '../contract/errors.ts';
 import type { Trigger } from '../contract/evidence.ts';
 import type { Execution, Run } from '../contract/execution.ts';
-import { executionNameOf } from '../contract/execution-name.ts';
+import { parseExecutionName } from '../contract/execution-name.ts';
 import type { Claim, Incident } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
-import { ageOf, dateOf, minuteMs } from '../shared/time.ts';
+import { formatDateTime, minuteMs, timestampAgeMs } from '../shared/time.ts';
 
 /**
  * The known state of a claim's owner. `dead`: the owner is proven to be unable to make any more changes. The claim's
@@ -23,7 +23,7 @@ const redriveMark = '#';
  * Returns the owner id for a claim: the execution ARN, followed by the redrive number if there is one. A redrive keeps
  * the ARN, so the ARN alone would let a redriven execution use its earlier attempt's claim.
  */
-export const ownerOf = ({ id, redrive = 0 }: Pick<Execution, 'id' | 'redrive'>): string =>
+export const getClaimOwner = ({ id, redrive = 0 }: Pick<Execution, 'id' | 'redrive'>): string =>
   redrive === 0 ? id : `${id}${redriveMark}${redrive}`;
 
 /** Returns the owner id for a claim that a `Reconcile` invocation takes. */
@@ -32,15 +32,15 @@ export const reconcileOwner = (requestId: string): string => `reconcile/${reques
 export const isReconcile = (owner: string): boolean => owner.startsWith(reconcileOwner(''));
 
 /** Extracts the execution ARN from an owner id. */
-export const executionArnOf = (owner: string): string => owner.split(redriveMark, 1).join();
+export const ownerExecutionArn = (owner: string): string => owner.split(redriveMark, 1).join();
 
 /**
  * Whether a claim belongs to an earlier attempt of the same execution, before a redrive. Only `OpenIncident` can
  * encounter such a claim, because an execution is only redriven from that state if no attempt got further. The earlier
  * attempt therefore cannot have changed anything but this claim.
  */
-const isEarlierDrive = (found: string, owner: string): boolean =>
-  found !== owner && executionArnOf(found) === executionArnOf(owner);
+const isEarlierAttempt = (found: string, owner: string): boolean =>
+  found !== owner && ownerExecutionArn(found) === ownerExecutionArn(owner);
 
 /**
  * What a run may do with the claim that it found. `contended`: the owner is only waiting, and this run may take the
@@ -58,7 +58,7 @@ export const claimStep = (
   found: Claim | undefined,
   { owner, ownerState, trigger, isMoot }: { owner: string; ownerState: OwnerState; trigger: Trigger; isMoot?: boolean },
 ): ClaimStep => {
-  if (!found || found.owner === owner || isEarlierDrive(found.owner, owner) || ownerState === 'dead') return 'take';
+  if (!found || found.owner === owner || isEarlierAttempt(found.owner, owner) || ownerState === 'dead') return 'take';
   if (isMoot) return 'take';
   // Even a yielding claim means that a run is handling an outage, and a switchover must not start during that time.
   if (!found.yielding || trigger === 'planned') return 'refused';
@@ -75,22 +75,22 @@ const firstAssessmentMs = 30_000;
 export const isUndecided = ({ claim, intent }: Incident, now: Date): boolean =>
   claim !== undefined &&
   !claim.yielding &&
-  isAutomaticName(executionNameOf(claim.owner)) &&
+  isAutomaticName(parseExecutionName(claim.owner)) &&
   intent?.owner !== claim.owner &&
-  ageOf(claim.since, now.getTime()) < firstAssessmentMs;
+  timestampAgeMs(claim.since, now.getTime()) < firstAssessmentMs;
 
 /**
  * Whether the claim belongs to an approval request whose outage has ended. Such a request stays open until it expires,
  * and must not block other runs in the meantime.
  */
-export const isQuestionMoot = ({ claim, approval }: Incident): boolean =>
+export const isApprovalObsolete = ({ claim, approval }: Incident): boolean =>
   claim?.yielding === true && approval?.owner === claim.owner && (claim.mootAt ?? '') > approval.askedAt;
 
 /**
  * The longest time that a function can keep running after its execution has stopped. For `Reconcile`, which has no
  * execution, this is the maximum run time.
  */
-export const maxAfterlifeMs = minuteMs;
+export const maxLingerMs = minuteMs;
 
 /**
  * The `TimeoutSeconds` in state-machines/failover.asl.json, which no execution can exceed. Step Functions deletes an
@@ -109,7 +109,7 @@ export const isOverdue = ({ since }: Pick<Claim, 'since'>, { policy, now }: { po
   const heldMs = now.getTime() - Date.parse(since);
   // A claim cannot start in the future. An operator must check who wrote such a time.
   const neededMs = preferredTurnMs(policy) + rounds * (policy.approval + policy.promotion) * 1000;
-  return heldMs < -maxAfterlifeMs || heldMs > neededMs + slackMs;
+  return heldMs < -maxLingerMs || heldMs > neededMs + slackMs;
 };
 
 /**
@@ -121,7 +121,7 @@ export const preferredTurnMs = ({ persistence, grace, promotion }: Policy): numb
   (persistence + grace + promotion) * 1000;
 
 /** The run as `OpenIncident` opened it, and the current redrive count of its execution. */
-interface Drive {
+interface RedriveState {
   readonly run: Pick<Run, 'datastore' | 'execution'>;
   readonly redrive: number | undefined;
 }
@@ -130,14 +130,14 @@ interface Drive {
  * Whether the execution was redriven after `OpenIncident` opened the run. A redrive resumes where the run ended,
  * minutes or days later and under the same ARN. By then, the run's claim, evidence and approval are stale.
  */
-export const isRedriven = ({ run, redrive = 0 }: Drive): boolean => redrive !== (run.execution.redrive ?? 0);
+export const isRedriven = ({ run, redrive = 0 }: RedriveState): boolean => redrive !== (run.execution.redrive ?? 0);
 
 /** Stops a redriven run before its next change. A new run or `Reconcile` completes the remaining work. */
-export const stopIfRedriven = (drive: Drive): void => {
-  const { datastore, execution } = drive.run;
-  if (isRedriven(drive))
+export const stopIfRedriven = (redriveState: RedriveState): void => {
+  const { datastore, execution } = redriveState.run;
+  if (isRedriven(redriveState))
     throw new ClaimLost(
-      `this execution was redriven (${drive.redrive ?? 0}): its evidence about ${datastore} is from ${dateOf(execution.startedAt)}. Start a new one`,
+      `this execution was redriven (${redriveState.redrive ?? 0}): its evidence about ${datastore} is from ${formatDateTime(execution.startedAt)}. Start a new one`,
     );
 };
 

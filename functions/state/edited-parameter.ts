@@ -4,9 +4,9 @@ import type { MemberView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import type { Observation } from './observation.ts';
-import { highestOf, hostsOf, refuted } from './published-parameter.ts';
+import { endpointHosts, markRefuted, withHighestEpoch } from './published-parameter.ts';
 import { hasOtherEndpoints, isReported } from './reported-endpoints.ts';
-import { isStandalone, memberIn } from './roles.ts';
+import { findLocalMember, isStandalone } from './roles.ts';
 
 /**
  * Determines which of a datastore's endpoint parameters have been edited. A value that ElastiCache contradicts counts
@@ -23,12 +23,12 @@ export interface Sources {
 }
 
 /** Marks the parameters that the sources contradict. */
-export const withRefuted = (observation: Observation, sources: Sources): Observation => ({
+export const markRefutedParameters = (observation: Observation, sources: Sources): Observation => ({
   ...observation,
   published: new Map(
     [...observation.published].map(([region, result]) => {
       const parameter = valueIfAnswered(result);
-      return [region, parameter && contradicts(observation, parameter, sources) ? refuted(parameter) : result];
+      return [region, parameter && contradicts(observation, parameter, sources) ? markRefuted(parameter) : result];
     }),
   ),
 });
@@ -49,11 +49,11 @@ export const suspectSeparations = (observation: Observation): readonly Region[] 
  */
 export const isSuspect = (observation: Observation, parameter: PublishedEndpoint): boolean =>
   hasOtherEndpoints(parameter, observation.reported) ||
-  (namesNoMember(observation, parameter) && !isReported(parameter, observation.reported));
+  (pointsToNonMember(observation, parameter) && !isReported(parameter, observation.reported));
 
 /** Returns the value with the highest epoch among those that are not suspect. */
 export const highestCredible = (observation: Observation): PublishedEndpoint | undefined =>
-  highestOf(
+  withHighestEpoch(
     [...observation.published.values()].map(valueIfAnswered).filter((each) => each && !isSuspect(observation, each)),
   );
 
@@ -62,8 +62,8 @@ const contradicts = (observation: Observation, parameter: PublishedEndpoint, sou
   // A published separation is kept regardless of the hosts. Without it, the old primary would publish itself again.
   if (parameter.separated && member && isStandalone(member))
     return isSuspect(observation, parameter) && wasNeverSeparated(observation, parameter.primaryRegion, sources);
-  const isDescribed = hostsOf(member).length > 0 || namesNoMember(observation, parameter);
-  return (isDescribed && isSuspect(observation, parameter)) || isDisowned(observation, parameter);
+  const isDescribed = endpointHosts(member).length > 0 || pointsToNonMember(observation, parameter);
+  return (isDescribed && isSuspect(observation, parameter)) || isContradictedByOrigin(observation, parameter);
 };
 
 /**
@@ -81,12 +81,15 @@ const wasNeverSeparated = ({ published, reported }: Observation, region: Region,
  * API alone proves nothing, because it may be lagging. Neither does the parameter alone, because it may be the one that
  * was edited.
  */
-const isDisowned = ({ published, groups, datastore }: Observation, parameter: PublishedEndpoint): boolean => {
+const isContradictedByOrigin = (
+  { published, groups, datastore }: Observation,
+  parameter: PublishedEndpoint,
+): boolean => {
   const { primaryRegion: named, epoch, separated } = parameter;
   const original = valueIfAnswered(published.get(named));
   if (!original || original.separated) return false;
   const order = compareEpochs(epoch, original.epoch);
-  const role = memberIn(valueIfAnswered(groups.get(named)), { here: named, datastore })?.role;
+  const role = findLocalMember(valueIfAnswered(groups.get(named)), { here: named, datastore })?.role;
   return separated ? order >= 0 && role !== undefined : order > 0 && role === 'SECONDARY';
 };
 
@@ -94,7 +97,7 @@ const isDisowned = ({ published, groups, datastore }: Observation, parameter: Pu
  * The configuration alone cannot show that a Region is not a member, because another Region may be deployed with an
  * additional member.
  */
-const namesNoMember = (
+const pointsToNonMember = (
   { here, groups, datastore }: Observation,
   { primaryRegion: named }: PublishedEndpoint,
 ): boolean =>

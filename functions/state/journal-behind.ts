@@ -40,18 +40,18 @@ export const unjournaledEpoch = (
     const parameter = valueIfAnswered(result);
     return parameter?.byHand ? [formatEpoch(parameter.epoch)] : [];
   });
-  const own = highestEpoch(
+  const highestLocal = highestEpoch(
     publishedEpochs(observation).filter((epoch) => epoch?.region === here && !byHand.includes(formatEpoch(epoch))),
   );
   const isKnown =
-    own === undefined ||
+    highestLocal === undefined ||
     isNewName(observation) ||
-    (incident.epoch !== undefined && compareEpochs(own, incident.epoch) <= 0);
-  return isKnown ? undefined : own;
+    (incident.epoch !== undefined && compareEpochs(highestLocal, incident.epoch) <= 0);
+  return isKnown ? undefined : highestLocal;
 };
 
 /** Describes the reason for the `JournalBehind` guard. */
-export const journalBehindBy = (unjournaled: Epoch): string =>
+export const describeJournalBehind = (unjournaled: Epoch): string =>
   `epoch ${formatEpoch(unjournaled)} is published, but is missing from the journal. Either the journal was lost or restored, or someone else wrote that epoch`;
 
 /**

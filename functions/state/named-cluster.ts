@@ -1,25 +1,28 @@
-import { type Cluster, spareIn, type WithClusters } from '../contract/backup-clusters.ts';
-import { groupIdIn } from '../contract/config-regions.ts';
+import { type Cluster, getSpareId, type WithClusters } from '../contract/backup-clusters.ts';
+import { getReplicationGroupId } from '../contract/config-regions.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { isEndpointOf } from '../shared/host.ts';
-import { hostsOf } from './published-parameter.ts';
+import { endpointHosts } from './published-parameter.ts';
 
 /** A parameter only contains a Region and hosts, so the host is used to distinguish a spare from the first cluster. */
 
 /** Returns the cluster that `replicationGroups` specifies for a Region. */
-export const firstIn = (cache: WithClusters, region: Region): Cluster => ({ region, id: groupIdIn(cache, region) });
+export const getFirstCluster = (cache: WithClusters, region: Region): Cluster => ({
+  region,
+  id: getReplicationGroupId(cache, region),
+});
 
 /**
  * Returns the cluster that a parameter points to. Any host other than the spare's is attributed to the first cluster.
  */
-export const clusterNamedBy = (
+export const getPublishedCluster = (
   cache: WithClusters,
   parameter: Pick<PublishedEndpoint, 'primaryRegion' | 'primary' | 'configuration'>,
 ): Cluster => {
   const region = parameter.primaryRegion;
-  const id = spareIn(cache, region);
-  return id !== undefined && hostsOf(parameter).some((host) => isEndpointOf(id, host))
+  const id = getSpareId(cache, region);
+  return id !== undefined && endpointHosts(parameter).some((host) => isEndpointOf(id, host))
     ? { region, id }
-    : firstIn(cache, region);
+    : getFirstCluster(cache, region);
 };

@@ -1,12 +1,12 @@
 import type { Epoch } from '../contract/epoch.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
-import { epochOfMove, highestEpoch, nextEpoch } from '../shared/epoch.ts';
+import { cutoverEpoch, highestEpoch, nextEpoch } from '../shared/epoch.ts';
 import { epochToOutrank, publishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
-import { rivals, unreadParameters } from './published-parameter.ts';
-import { doAllDate } from './releases.ts';
-import { primaryIn } from './roles.ts';
+import { otherMemberRegions, unreadParameters } from './published-parameter.ts';
+import { allUseClockEpochs } from './releases.ts';
+import { getReportedPrimary } from './roles.ts';
 import { wasDemoted } from './successor.ts';
 
 /** The inputs for choosing an epoch. */
@@ -20,17 +20,17 @@ export type EpochFacts = Pick<
  * regardless of what clients have seen, so that run also counts as a cutover. Throws `PlanChanged` if the counter is
  * exhausted.
  */
-export const epochOfRun = (facts: EpochFacts, override: readonly Guard[]): Epoch => {
-  const isPromotion = primaryIn(facts.groups.get(facts.here)) !== facts.here;
+export const chooseRunEpoch = (facts: EpochFacts, override: readonly Guard[]): Epoch => {
+  const isPromotion = getReportedPrimary(facts.groups.get(facts.here)) !== facts.here;
   const isMove = isPromotion || override.includes('RolesUnclear') || hasMovedHere(facts);
-  return choose(facts, { highest: epochToOutrank(facts), isMove, unread: rivals(facts) });
+  return choose(facts, { highest: epochToOutrank(facts), isMove, unread: otherMemberRegions(facts) });
 };
 
 /**
  * Chooses the epoch with which `Reconcile` publishes a Region that it finds to be the primary. Throws like
  * `chooseRunEpoch`.
  */
-export const epochOfPass = (facts: EpochFacts): Epoch => {
+export const choosePassEpoch = (facts: EpochFacts): Epoch => {
   const highest = highestEpoch([epochToOutrank(facts), facts.memory?.secondaryAtEpoch]);
   return choose(facts, { highest, isMove: hasMovedHere(facts), unread: unreadParameters(facts) });
 };
@@ -44,7 +44,11 @@ interface Choice {
 const choose = (facts: EpochFacts, { highest, isMove, unread }: Choice): Epoch => {
   const { here: region, memory, readAt } = facts;
   if (!isMove) return nextEpoch(highest, region);
-  return epochOfMove(highest, { region, unread, at: doAllDate(memory, rivals(facts)) ? readAt : undefined });
+  return cutoverEpoch(highest, {
+    region,
+    unread,
+    at: allUseClockEpochs(memory, otherMemberRegions(facts)) ? readAt : undefined,
+  });
 };
 
 /** Whether this Region, which is PRIMARY, became the primary after the last publication that it knows of. */

@@ -5,8 +5,8 @@ import type { Incident, ProbeMemory, ReconcileMemory, ReportedEndpoints, RoleMem
 import type { Automation } from '../contract/policy.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import type { TouchAnswer } from '../contract/touch.ts';
-import type { WitnessAnswer } from '../contract/witness.ts';
+import type { TouchResponse } from '../contract/touch.ts';
+import type { WitnessResponse } from '../contract/witness.ts';
 import type { AlarmView, CallResult, GroupView, MemberView, Parameter } from '../ports.ts';
 import type { CheckedParameter } from './targets.ts';
 
@@ -24,7 +24,7 @@ export type PublishedResult =
     };
 
 /** All inputs to one assessment, as they were read. Each read may have failed independently. */
-export interface Observation extends Subject {
+export interface Observation extends DatastoreContext {
   /** The start of the first read, on the same clock as `readAt`. Nothing in the observation is older. */
   readonly readFrom: number;
   /** The end of the last read, as a Unix timestamp in milliseconds on this Region's clock. */
@@ -47,10 +47,10 @@ export interface Observation extends Subject {
   readonly hasWitness?: boolean;
   readonly witnessRegion?: Region | undefined;
   /** What the witness reports about each other member Region. */
-  readonly witness: ReadonlyMap<Region, CallResult<WitnessAnswer>>;
-  readonly touch: CallResult<TouchAnswer>;
+  readonly witness: ReadonlyMap<Region, CallResult<WitnessResponse>>;
+  readonly touch: CallResult<TouchResponse>;
   /** A test write through the endpoint with the highest epoch, if the local parameter points somewhere else. */
-  readonly writeToHighest?: TouchAnswer['remote'];
+  readonly writeToHighest?: TouchResponse['remote'];
   /**
    * The nodes of old primaries that the API reports as SECONDARY. Only read for a publication, and only if their
    * demotion is uncertain.
@@ -62,7 +62,7 @@ export interface Observation extends Subject {
   /** The endpoints that ElastiCache has reported for the members, either now or in an earlier `Reconcile` pass. */
   readonly reported?: readonly ReportedEndpoints[] | undefined;
   /** The local parameter, verified against ElastiCache. This is the only parameter that may be connected to. */
-  readonly ownParameter?: CheckedParameter | undefined;
+  readonly localParameter?: CheckedParameter | undefined;
   /** The epoch in DNS, as resolved in this network. `answered` without a value means that there is none. */
   readonly recordEpoch: CallResult<Epoch | undefined>;
   /**
@@ -114,7 +114,7 @@ export interface ClientAlarm {
  * Returns the configured datastore with this name. The name is untrusted input, so inherited members such as
  * `constructor` must not match.
  */
-export const datastoreOf = ({ datastores }: Config, name: string): Datastore => {
+export const getDatastore = ({ datastores }: Config, name: string): Datastore => {
   const datastore = Object.hasOwn(datastores, name) ? datastores[name] : undefined;
   if (!datastore)
     throw new UnknownDatastore(
@@ -124,11 +124,11 @@ export const datastoreOf = ({ datastores }: Config, name: string): Datastore => 
 };
 
 /** Lists the datastores that have a member in a Region, with their names. */
-export const datastoresIn = ({ datastores }: Config, region: string): [string, Datastore][] =>
+export const listDatastoresInRegion = ({ datastores }: Config, region: string): [string, Datastore][] =>
   Object.entries(datastores).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));
 
 /** A datastore from the configuration, together with the Region that is working on it. */
-export interface Subject {
+export interface DatastoreContext {
   readonly here: Region;
   /** The datastore's name in the configuration. */
   readonly name: string;

@@ -2,7 +2,7 @@ import type { Epoch } from '../contract/epoch.ts';
 import { PublicationFailed } from '../contract/errors.ts';
 import type { Intent } from '../contract/journal.ts';
 import { parseJson } from '../contract/parse-json.ts';
-import { problems } from '../contract/problems.ts';
+import { formatZodIssues } from '../contract/problems.ts';
 import { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, MemberView, Parameter } from '../ports.ts';
@@ -13,10 +13,10 @@ import type { Observation, PublishedResult } from './observation.ts';
 
 /** Returns the parameter with the highest epoch across all Regions. */
 export const highestPublished = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
-  highestOf([...published.values()].map(valueIfAnswered));
+  withHighestEpoch([...published.values()].map(valueIfAnswered));
 
 /** Returns the latest `promotedAt` that any Region publishes, as a Unix timestamp in milliseconds. */
-export const newestPromotion = ({ published }: Pick<Observation, 'published'>): number | undefined => {
+export const latestPromotionTime = ({ published }: Pick<Observation, 'published'>): number | undefined => {
   const times = [...published.values()]
     .flatMap((result) => valueIfAnswered(result)?.promotedAt ?? [])
     .map((text) => Date.parse(text));
@@ -31,7 +31,7 @@ export const publishedHere = ({ here, published }: Observation): PublishedEndpoi
 export const isGarbled = (result: PublishedResult | undefined): boolean => result !== undefined && 'garbled' in result;
 
 /** Marks a value that ElastiCache contradicts. See edited-parameter.ts. */
-export const refuted = (parameter: PublishedEndpoint): PublishedResult => ({
+export const markRefuted = (parameter: PublishedEndpoint): PublishedResult => ({
   outcome: 'unknown',
   detail: 'the parameter points to a primary that ElastiCache has not reported',
   garbled: true,
@@ -64,7 +64,7 @@ export const parsePublished = (result: CallResult<Parameter | undefined>, datast
  * Builds the value to publish for this Region's member. The endpoints only ever come from ElastiCache. Throws
  * `PublicationFailed` if ElastiCache does not report valid endpoints.
  */
-export const publishedOf = (
+export const buildPublishedEndpoint = (
   member: MemberView,
   facts: {
     datastore: string;
@@ -87,18 +87,21 @@ export const publishedOf = (
   });
   if (parsed.success) return parsed.data;
   throw new PublicationFailed(
-    `ElastiCache does not report a publishable endpoint in ${facts.region}: ${problems(parsed.error, 'the value')}`,
+    `ElastiCache does not report a publishable endpoint in ${facts.region}: ${formatZodIssues(parsed.error, 'the value')}`,
   );
 };
 
 /** The members that a new publication inherits from the previous one. */
-export type Previous = Pick<PublishedEndpoint, 'primaryRegion' | 'promotedAt' | 'separated' | 'byHand'>;
+export type PreviousPublication = Pick<PublishedEndpoint, 'primaryRegion' | 'promotedAt' | 'separated' | 'byHand'>;
 
 /**
  * Returns the promotion time to publish, which starts the cooldown. Republishing the same primary keeps the time, and
  * the first publication has none. A manually published time is not trusted.
  */
-export const promotionTime = ({ kind, to, calledAt }: Intent, previous: Previous | undefined): string | undefined => {
+export const promotionTime = (
+  { kind, to, calledAt }: Intent,
+  previous: PreviousPublication | undefined,
+): string | undefined => {
   if (kind === 'first') return undefined;
   // A switchover does not start a cooldown, and leaves the last failover's cooldown unchanged.
   if (kind === 'switchover') return previous?.promotedAt;
@@ -111,7 +114,7 @@ export const promotionTime = ({ kind, to, calledAt }: Intent, previous: Previous
 
 /** Lists the endpoints that any Region publishes, as far as they could be read. */
 export const publishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
-  ...new Set([...published.values()].flatMap((result) => hostsOf(valueIfAnswered(result)))),
+  ...new Set([...published.values()].flatMap((result) => endpointHosts(valueIfAnswered(result)))),
 ];
 
 /**
@@ -119,7 +122,7 @@ export const publishedHosts = ({ published }: Pick<Observation, 'published'>): s
  * approves an epoch by its number, which must not change if a Region responds at the time of the approval request but
  * not at the time of the promotion.
  */
-export const rivals = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
+export const otherMemberRegions = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
   [...published.keys()].filter((region) => region !== here);
 
 /** Lists the Regions whose parameter could not be read. */
@@ -143,21 +146,22 @@ export const rememberHosts = (
 };
 
 /** Lists the endpoints that a parameter points clients to. */
-export const hostsOf = (parameter: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
+export const endpointHosts = (parameter: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
   [parameter?.primary, parameter?.configuration].flatMap((host) => host ?? []);
 
 /** Whether a host is one of the parameter's endpoints. */
 export const isHostOf = (parameter: PublishedEndpoint | undefined, host = ''): boolean =>
-  hostsOf(parameter).map(normalizeHost).includes(normalizeHost(host));
+  endpointHosts(parameter).map(normalizeHost).includes(normalizeHost(host));
 
 /** Returns the endpoint that a parameter points clients to, for use in messages. */
-export const targetOf = (parameter: PublishedEndpoint): string => hostsOf(parameter).at(-1) ?? 'no known endpoint';
+export const getTargetHost = (parameter: PublishedEndpoint): string =>
+  endpointHosts(parameter).at(-1) ?? 'no known endpoint';
 
 /**
  * Whether a parameter contains the endpoints that ElastiCache currently reports for its cluster. The reader endpoint
  * may be missing, because it is optional in a manually written parameter.
  */
-export const namesEndpointsOf = (
+export const matchesEndpoints = (
   parameter: PublishedEndpoint,
   member: Pick<PublishedEndpoint, 'primary' | 'reader' | 'configuration' | 'port'> & Pick<MemberView, 'cluster'>,
   tls: boolean,
@@ -173,17 +177,20 @@ export const namesEndpointsOf = (
 };
 
 /** Returns the value with the highest epoch among those that could be read. */
-export const highestOf = (parameters: readonly (PublishedEndpoint | undefined)[]): PublishedEndpoint | undefined =>
+export const withHighestEpoch = (
+  parameters: readonly (PublishedEndpoint | undefined)[],
+): PublishedEndpoint | undefined =>
   parameters.reduce<PublishedEndpoint | undefined>(
     (high, parameter) => (parameter && (!high || compareEpochs(parameter.epoch, high.epoch) > 0) ? parameter : high),
     undefined,
   );
 
 /** Whether two published values are equal, regardless of member order. */
-export const samePublished = (a: PublishedEndpoint, b: PublishedEndpoint): boolean => canonical(a) === canonical(b);
+export const samePublished = (a: PublishedEndpoint, b: PublishedEndpoint): boolean =>
+  canonicalJson(a) === canonicalJson(b);
 
 /** Serialises to JSON with sorted members, so that equal values produce equal text. */
-export const canonical = (value: unknown): string =>
+export const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, member) =>
     member !== null && typeof member === 'object' && !Array.isArray(member)
       ? Object.fromEntries(

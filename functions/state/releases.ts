@@ -11,7 +11,7 @@ import { hourMs } from '../shared/time.ts';
 export type Releases = Pick<ReconcileMemory, 'datingSeenAt'>;
 
 /** Whether all of these Regions used clock-based epochs when they last responded. */
-export const doAllDate = (known: Releases | undefined, regions: readonly Region[]): boolean =>
+export const allUseClockEpochs = (known: Releases | undefined, regions: readonly Region[]): boolean =>
   regions.every((region) => known?.datingSeenAt?.[region] !== undefined);
 
 /** An upgrade is detected on the next pass, and a rollback within an hour. */

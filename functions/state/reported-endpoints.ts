@@ -2,7 +2,7 @@ import type { ReportedEndpoints } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { MemberView } from '../ports.ts';
-import { canonical, hostsOf, namesEndpointsOf } from './published-parameter.ts';
+import { canonicalJson, endpointHosts, matchesEndpoints } from './published-parameter.ts';
 
 /**
  * Users can write the endpoint parameter, so its hosts are only passed on if ElastiCache has reported them (N23).
@@ -22,10 +22,11 @@ export const rememberEndpoints = (
   members: ReadonlyMap<Region, MemberView>,
 ): readonly ReportedEndpoints[] =>
   [...members].reduce((known, [region, member]) => {
-    const endpoints = endpointsOf(region, member);
-    if (hostsOf(endpoints).length === 0 || known.some((each) => canonical(each) === canonical(endpoints))) return known;
-    const ofRegion = [...known.filter((each) => each.region === region), endpoints].slice(-keptPerRegion);
-    return [...known.filter((each) => each.region !== region), ...ofRegion];
+    const endpoints = toReportedEndpoints(region, member);
+    if (endpointHosts(endpoints).length === 0 || known.some((each) => canonicalJson(each) === canonicalJson(endpoints)))
+      return known;
+    const regionEndpoints = [...known.filter((each) => each.region === region), endpoints].slice(-keptPerRegion);
+    return [...known.filter((each) => each.region !== region), ...regionEndpoints];
   }, before);
 
 /** Whether ElastiCache has reported all of a parameter's hosts and its port for the Region that it points to. */
@@ -33,14 +34,14 @@ export const isReported = (parameter: PublishedEndpoint, reported: readonly Repo
   reported.some(
     (each) =>
       each.region === parameter.primaryRegion &&
-      namesEndpointsOf(parameter, { ...each, cluster: each.configuration !== undefined }, parameter.tls),
+      matchesEndpoints(parameter, { ...each, cluster: each.configuration !== undefined }, parameter.tls),
   );
 
 /** The opposite of `isReported`, except that it is false until something has been reported for that Region. */
 export const hasOtherEndpoints = (parameter: PublishedEndpoint, reported: readonly ReportedEndpoints[] = []): boolean =>
   reported.some(({ region }) => region === parameter.primaryRegion) && !isReported(parameter, reported);
 
-const endpointsOf = (
+const toReportedEndpoints = (
   region: Region,
   { cluster, configuration, primary, reader, port }: MemberView,
 ): ReportedEndpoints =>

@@ -27,15 +27,18 @@ export const onlyPrimary = (view: GroupView): Region | undefined => {
  * Returns the single PRIMARY that a Region's API reports. Undefined if the API did not respond, or reports none or
  * several.
  */
-export const primaryIn = (group: CallResult<GroupView> | undefined): Region | undefined =>
+export const getReportedPrimary = (group: CallResult<GroupView> | undefined): Region | undefined =>
   group?.outcome === 'answered' ? onlyPrimary(group.value) : undefined;
 
 /** Whether the API in every member Region is responding. */
-export const doAllAnswer = ({ groups }: Observation): boolean =>
+export const areAllResponding = ({ groups }: Observation): boolean =>
   [...groups.values()].every(({ outcome }) => outcome === 'answered');
 
 /** Finds the local member in a view. */
-export const memberIn = (view: GroupView | undefined, { here, datastore }: Pick<Observation, 'here' | 'datastore'>) =>
+export const findLocalMember = (
+  view: GroupView | undefined,
+  { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
+) =>
   view?.members.find(
     ({ region, replicationGroupId }) => region === here && replicationGroupId === datastore.replicationGroups[here],
   );
@@ -45,7 +48,7 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
   const { here, groups } = observation;
   const own = valueIfAnswered(groups.get(here));
   const primary = own && onlyPrimary(own);
-  const role = memberIn(own, observation)?.role;
+  const role = findLocalMember(own, observation)?.role;
   const disagree = [...groups].flatMap(([region, result]) => {
     const view = region === here ? undefined : valueIfAnswered(result);
     if (!view || onlyPrimary(view) === primary) return [];
@@ -57,7 +60,9 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
     disagree: [
       ...disagree,
       ...(role === 'SECONDARY' ? promotedElsewhere(observation, primary) : []),
-      ...(role === 'PRIMARY' ? unseenSuccessor(observation, observation.memory).map(describeUnseen) : []),
+      ...(role === 'PRIMARY'
+        ? unreachableSuccessor(observation, observation.memory).map(describeUnreachableSuccessor)
+        : []),
     ],
     ...(expected && { expected }),
   };
@@ -78,7 +83,7 @@ const promotedElsewhere = (observation: Observation, primary: Region | undefined
  * serving clients. Empty if this Region was promoted even later, which is the case if it observed itself as SECONDARY
  * under that epoch and is now PRIMARY.
  */
-const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefined): Epoch[] => {
+const unreachableSuccessor = (observation: Observation, memory: RoleMemory | undefined): Epoch[] => {
   const { here, groups, incident } = observation;
   const published = publishedEpochs(observation);
   const own = highestEpoch(published.filter((epoch) => epoch?.region === here));
@@ -89,7 +94,7 @@ const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefine
   return wasPromotedSince ? [] : [other];
 };
 
-const describeUnseen = (epoch: Epoch): string =>
+const describeUnreachableSuccessor = (epoch: Epoch): string =>
   `${epoch.region} has published itself with the highest readable epoch, but is not responding`;
 
 /**
@@ -100,7 +105,7 @@ export const isStandalone = ({ role, globalReplicationGroupId }: MemberView): bo
   role === undefined && globalReplicationGroupId === undefined;
 
 /** Whether the local cluster is outside any Global Datastore. False if the cluster could not be read. */
-export const standsAlone = ({ member }: Pick<Observation, 'member'>): boolean => {
+export const isLocalStandalone = ({ member }: Pick<Observation, 'member'>): boolean => {
   const own = valueIfAnswered(member);
   return own !== undefined && isStandalone(own);
 };
@@ -113,7 +118,8 @@ export const isLeaving = (observation: Observation): boolean => {
   const { here, groups, incident } = observation;
   if (separatedRegion(observation) || incident.intent?.separateCalledAt) return false;
   return (
-    standsAlone(observation) || memberIn(valueIfAnswered(groups.get(here)), observation)?.status === 'disassociating'
+    isLocalStandalone(observation) ||
+    findLocalMember(valueIfAnswered(groups.get(here)), observation)?.status === 'disassociating'
   );
 };
 
@@ -134,7 +140,10 @@ export const separatedRegion = (observation: Pick<Observation, 'published'>): Re
  * Describes the mismatch if clients are pointed to a Region other than the primary. Undefined if they are pointed to
  * the primary.
  */
-export const leadsElsewhere = (primary: Region | undefined, published: Region | undefined): string | undefined =>
+export const describePrimaryMismatch = (
+  primary: Region | undefined,
+  published: Region | undefined,
+): string | undefined =>
   primary === published
     ? undefined
     : `the primary is ${primary}, but ${published === undefined ? 'nothing is published' : `the parameter points to ${published}`}`;
@@ -144,10 +153,10 @@ export const leadsElsewhere = (primary: Region | undefined, published: Region | 
  * Region that clients are pointed to. That Region's parameter then simply predates the promotion. This is certain
  * enough to notify operators, but not to promote a Region, because views may be stale.
  */
-export const agreedElsewhere = (observation: Observation, primary: Region): string | undefined => {
+export const describeAgreedMismatch = (observation: Observation, primary: Region): string | undefined => {
   const { groups } = observation;
   const published = highestPublished(observation)?.primaryRegion;
   if (published === undefined || valueIfAnswered(groups.get(published)) === undefined) return undefined;
   const views = [...groups.values()].flatMap((result) => valueIfAnswered(result) ?? []);
-  return views.every((view) => onlyPrimary(view) === primary) ? leadsElsewhere(primary, published) : undefined;
+  return views.every((view) => onlyPrimary(view) === primary) ? describePrimaryMismatch(primary, published) : undefined;
 };

@@ -5,10 +5,10 @@ import type { Region } from '../contract/region.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, highestEpoch, sameEpoch } from '../shared/epoch.ts';
 import { acknowledgedEpochs } from './acknowledgement.ts';
+import { getAnnouncement } from './local-region.ts';
 import type { Observation } from './observation.ts';
-import { announcementIn } from './own-region.ts';
-import { highestPublished, publishedHere, rivals } from './published-parameter.ts';
-import { memberIn } from './roles.ts';
+import { highestPublished, otherMemberRegions, publishedHere } from './published-parameter.ts';
+import { findLocalMember } from './roles.ts';
 
 /*
  * A replaced primary may keep accepting writes, which ElastiCache discards when that cache next reaches its successor.
@@ -20,12 +20,12 @@ import { memberIn } from './roles.ts';
  * Finds the Region that has replaced, or may have replaced, this Region as the primary. Undefined if this Region was
  * never published.
  */
-export const successorOf = (observation: Observation): Successor | undefined => {
+export const findSuccessor = (observation: Observation): Successor | undefined => {
   const { here, incident } = observation;
   const wasPublished = publishedHere(observation)?.primaryRegion === here || incident.intent?.publishedAt !== undefined;
   if (!wasPublished) return undefined;
   const epoch = highestEpoch(ownPublications(observation));
-  const candidates: readonly Successor[] = [...(epoch ? [{ epoch }] : []), ...hearsay(observation)];
+  const candidates: readonly Successor[] = [...(epoch ? [{ epoch }] : []), ...indirectEvidence(observation)];
   return candidates.find((each) => mayHaveReplaced(observation, each.epoch));
 };
 
@@ -64,39 +64,39 @@ const ownPublications = ({ here, published, recordEpoch, incident }: Observation
  * Lists indirect evidence of a later epoch, for a Region that publishes itself. If the other Region's parameter can be
  * read, it is authoritative.
  */
-const hearsay = (observation: Observation): Successor[] => {
+const indirectEvidence = (observation: Observation): Successor[] => {
   const { here, published, touch, memory, incident } = observation;
   const own = publishedHere(observation)?.epoch;
-  const isPromotedAgain = wasDemoted(memory, own) && ownRoleOf(observation, here) === 'PRIMARY';
+  const isPromotedAgain = wasDemoted(memory, own) && selfReportedRole(observation, here) === 'PRIMARY';
   if (own?.region !== here || isPromotedAgain) return [];
   const from = (source: Successor['hearsay'], epochs: readonly (Epoch | undefined)[]): Successor[] =>
     epochs.flatMap((epoch) => (epoch ? { epoch, hearsay: source } : []));
-  const isNews = ({ epoch }: Successor): boolean =>
+  const isNewInformation = ({ epoch }: Successor): boolean =>
     sameEpoch(epoch, highestEpoch([epoch, own, incident.epoch])) && published.get(epoch.region)?.outcome !== 'answered';
   return [
-    ...from('key', [announcementIn(touch)?.epoch]),
+    ...from('key', [getAnnouncement(touch)?.epoch]),
     ...from('copy', [highestPublished(observation)?.epoch]),
     ...from('acknowledgement', acknowledgedEpochs(observation)),
-  ].filter(isNews);
+  ].filter(isNewInformation);
 };
 
 const mayHaveReplaced = (observation: Observation, epoch: Epoch): boolean => {
   const { here, memory } = observation;
   // A Region that an operator promoted in the console has no epoch yet.
   const wasSecondary = memory?.secondaryAtEpoch !== undefined && compareEpochs(memory.secondaryAtEpoch, epoch) >= 0;
-  if (wasSecondary && ownRoleOf(observation, here) === 'PRIMARY') return false;
-  return rivals(observation).includes(epoch.region) && !isDeniedBy(observation, epoch.region);
+  if (wasSecondary && selfReportedRole(observation, here) === 'PRIMARY') return false;
+  return otherMemberRegions(observation).includes(epoch.region) && !isReportedSecondary(observation, epoch.region);
 };
 
 /**
  * Whether a Region's own API reports it as a secondary. While it is being promoted, its cache may be ahead of the API.
  */
-const isDeniedBy = (observation: Observation, region: Region): boolean => {
+const isReportedSecondary = (observation: Observation, region: Region): boolean => {
   const own = publishedHere(observation)?.epoch;
   const isChanging = valueIfAnswered(observation.groups.get(region))?.status === 'modifying';
   const mayBeAhead = isChanging && own?.region === observation.here && !wasDemoted(observation.memory, own);
-  return ownRoleOf(observation, region) === 'SECONDARY' && !mayBeAhead;
+  return selfReportedRole(observation, region) === 'SECONDARY' && !mayBeAhead;
 };
 
-const ownRoleOf = ({ groups, datastore }: Observation, region: Region): string | undefined =>
-  memberIn(valueIfAnswered(groups.get(region)), { here: region, datastore })?.role;
+const selfReportedRole = ({ groups, datastore }: Observation, region: Region): string | undefined =>
+  findLocalMember(valueIfAnswered(groups.get(region)), { here: region, datastore })?.role;

@@ -3,7 +3,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Credentials, Target } from '../contract/touch.ts';
 import type { CallResult, MemberView } from '../ports.ts';
 
-interface Login {
+interface ConnectionAuth {
   readonly access: Access;
   readonly credentials: Credentials | undefined;
 }
@@ -24,41 +24,41 @@ export type CheckedParameter = PublishedEndpoint & { readonly doubt: string | un
 export const asReported = (parameter: PublishedEndpoint): CheckedParameter => ({ ...parameter, doubt: undefined });
 
 /** Compares a parameter with what ElastiCache reports for the cluster that it points to. */
-export const checkedAgainst = (parameter: PublishedEndpoint, member: CallResult<MemberView>): CheckedParameter => {
-  const named = `the parameter points to ${addressOf(parameter)}`;
+export const verifyParameter = (parameter: PublishedEndpoint, member: CallResult<MemberView>): CheckedParameter => {
+  const prefix = `the parameter points to ${getWriteAddress(parameter)}`;
   if (member.outcome !== 'answered')
-    return { ...parameter, doubt: `${named}, but ElastiCache in ${parameter.primaryRegion} could not confirm that` };
-  if (addressOf(member.value) === addressOf(parameter)) return asReported(parameter);
-  return { ...parameter, doubt: `${named}, which is not the cluster in ${parameter.primaryRegion}` };
+    return { ...parameter, doubt: `${prefix}, but ElastiCache in ${parameter.primaryRegion} could not confirm that` };
+  if (getWriteAddress(member.value) === getWriteAddress(parameter)) return asReported(parameter);
+  return { ...parameter, doubt: `${prefix}, which is not the cluster in ${parameter.primaryRegion}` };
 };
 
 /** Returns the host and port that clients write to. Undefined while ElastiCache does not report an endpoint. */
-export const addressOf = ({ configuration, primary, port }: Endpoints): string | undefined => {
+export const getWriteAddress = ({ configuration, primary, port }: Endpoints): string | undefined => {
   const host = configuration ?? primary;
   return host && `${host.toLowerCase()}:${port}`;
 };
 
 /** Builds the connection target for the local cache. Undefined while ElastiCache does not report an endpoint for it. */
-export const localTarget = (member: MemberView, login: Login): Target | undefined => {
+export const localTarget = (member: MemberView, auth: ConnectionAuth): Target | undefined => {
   const host = member.cluster ? member.configuration : member.primary;
-  return host === undefined ? undefined : { host, port: member.port, cluster: member.cluster, ...withLogin(login) };
+  return host === undefined ? undefined : { host, port: member.port, cluster: member.cluster, ...authOptions(auth) };
 };
 
 /**
  * Builds the connection target for the published primary, using the same endpoint as its clients. Undefined if the
  * parameter is unverified.
  */
-export const publishedTarget = (parameter: CheckedParameter, login: Login): Target | undefined => {
+export const publishedTarget = (parameter: CheckedParameter, auth: ConnectionAuth): Target | undefined => {
   const host = parameter.configuration ?? parameter.primary;
   if (host === undefined || parameter.doubt !== undefined) return undefined;
-  return { host, port: parameter.port, cluster: parameter.configuration !== undefined, ...withLogin(login) };
+  return { host, port: parameter.port, cluster: parameter.configuration !== undefined, ...authOptions(auth) };
 };
 
 /**
  * The TLS setting comes from the configuration, so that a parameter with `tls: false` cannot cause the password to be
  * sent in clear text.
  */
-const withLogin = ({ access, credentials }: Login) => ({
+const authOptions = ({ access, credentials }: ConnectionAuth) => ({
   tls: access.tls,
   ...(access.ca && { ca: access.ca }),
   ...(credentials && { credentials }),

@@ -1,24 +1,24 @@
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
-import type { Granted } from './grants/vocabulary.ts';
-import { datastoresAt, type RegionContext } from './region-context.ts';
-import { tasksIn } from './task-function.ts';
+import type { GrantProps } from './grants/all-grants.ts';
+import { datastoresInRegion, type RegionContext } from './region-context.ts';
+import { createTaskFactory } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 
 /**
  * Whether operators can respond to this Region's approval requests in the console. Only datastores request approval.
  */
 export const hasApproval = (context: RegionContext): boolean =>
-  context.config.approveInConsole === true && datastoresAt(context).length > 0;
+  context.config.approveInConsole === true && datastoresInRegion(context).length > 0;
 
 /** Adds the `failover-approval` state machine. Its function is the only one with permission to respond to a request. */
-export const addApproval = (scope: Construct, { context, allow }: Granted): StateMachine =>
+export const addApproval = (scope: Construct, { context, allow }: GrantProps): StateMachine =>
   new Workflow(scope, 'Approval', {
     context,
     name: names.approval,
     tasks: (workflow) => {
-      const task = tasksIn(workflow, { config: context.config, isSmall: true });
+      const task = createTaskFactory(workflow, { config: context.config, isSmall: true });
       return { AnswerRequest: task('AnswerRequest', [allow.readJournal, allow.answerRuns]) };
     },
   }).stateMachine;

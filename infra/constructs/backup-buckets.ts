@@ -3,19 +3,19 @@ import { PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { BlockPublicAccess, Bucket, BucketEncryption, type BucketProps, type IBucket } from 'aws-cdk-lib/aws-s3';
 import { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { inOwnAccount } from './grants/backups.ts';
 import { applyPlatformSettings } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns, cachesAt, regionsOf } from './region-context.ts';
+import { arns, cachesInRegion, regionsLocalFirst } from './region-context.ts';
 import { stackContext } from './stack-context.ts';
 
 /**
  * ElastiCache can use these buckets only with S3 managed encryption (SSE-S3). A deleted file can be recovered for a
  * week.
  */
-const common: BucketProps = {
+const commonProps: BucketProps = {
   encryption: BucketEncryption.S3_MANAGED,
   versioned: true,
   enforceSSL: true,
@@ -31,12 +31,12 @@ const common: BucketProps = {
  * The permissions that ElastiCache needs to restore from a bucket.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
-const reading = ['s3:GetObject', 's3:ListBucket', 's3:GetBucketAcl'];
+const readActions = ['s3:GetObject', 's3:ListBucket', 's3:GetBucketAcl'];
 /**
  * The additional permissions that ElastiCache needs to export to a bucket.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
-const writing = ['s3:PutObject', 's3:ListMultipartUploadParts', 's3:ListBucketMultipartUploads'];
+const writeActions = ['s3:PutObject', 's3:ListMultipartUploadParts', 's3:ListBucketMultipartUploads'];
 
 /**
  * Access logging is left to the user, because an account usually has one central log bucket that this stack does not
@@ -52,7 +52,7 @@ export const withoutAccessLog = (bucket: Bucket): void =>
  * AWS documents this policy without `aws:SourceAccount` and does not say whether ElastiCache sends that key. An unmet
  * condition would block every backup and restore. SECURITY.md explains how the buckets are protected instead.
  */
-const letElastiCache = (bucket: Bucket, { region }: RegionContext, actions: string[]): void => {
+const grantElastiCacheAccess = (bucket: Bucket, { region }: RegionContext, actions: string[]): void => {
   bucket.addToResourcePolicy(
     new PolicyStatement({
       sid: 'ElastiCache',
@@ -74,10 +74,10 @@ export class BackupCopies extends Construct {
     super(scope, id);
     const context = stackContext(this, { config, among: config.regions });
     applyPlatformSettings(this, context);
-    const bucketName = namesIn(context.config).copyBucket(context.region);
-    const bucket = new Bucket(this, 'Copies', { ...common, bucketName });
+    const bucketName = deploymentNames(context.config).copyBucket(context.region);
+    const bucket = new Bucket(this, 'Copies', { ...commonProps, bucketName });
     withoutAccessLog(bucket);
-    letElastiCache(bucket, context, reading);
+    grantElastiCacheAccess(bucket, context, readActions);
     this.bucket = bucket;
   }
 }
@@ -92,24 +92,24 @@ export class BackupBucket extends Construct {
     // The CDK's default role has a fixed name, so only one Region per account could use it.
     const replicationRole = new Role(this, 'Replication', { assumedBy: new ServicePrincipal('s3.amazonaws.com') });
     const bucket = new Bucket(this, 'Backups', {
-      ...common,
-      bucketName: namesIn(config).backupBucket(region),
+      ...commonProps,
+      bucketName: deploymentNames(config).backupBucket(region),
       replicationRole,
-      replicationRules: cachesAt(context).flatMap(([name, { replicationGroups }], priority) =>
+      replicationRules: cachesInRegion(context).flatMap(([name, { replicationGroups }], priority) =>
         Object.keys(replicationGroups)
           .filter((other) => other !== region)
           .map((other) => ({
             id: name,
             priority,
             filter: { prefix: `${name}-` },
-            destination: Bucket.fromBucketName(this, `Copies-${name}`, namesIn(config).copyBucket(other)),
+            destination: Bucket.fromBucketName(this, `Copies-${name}`, deploymentNames(config).copyBucket(other)),
             // Deletions are not replicated, so a compromised Region cannot delete the backups in the other Region.
             deleteMarkerReplication: false,
           })),
       ),
     });
     withoutAccessLog(bucket);
-    letElastiCache(bucket, context, [...reading, ...writing]);
+    grantElastiCacheAccess(bucket, context, [...readActions, ...writeActions]);
     allowReplication(replicationRole, context);
     this.bucket = bucket;
   }
@@ -122,20 +122,20 @@ export class BackupBucket extends Construct {
 const allowReplication = (role: Role, context: RegionContext): void => {
   const { config, region } = context;
   const arn = arns(context);
-  const own = arn.bucket(namesIn(config).backupBucket(region));
-  const others = new Set(cachesAt(context).flatMap(([, cache]) => regionsOf(cache, context).slice(1)));
-  const copies = [...others].map((other) => `${arn.bucket(namesIn(config).copyBucket(other))}/*`);
+  const localBucket = arn.bucket(deploymentNames(config).backupBucket(region));
+  const others = new Set(cachesInRegion(context).flatMap(([, cache]) => regionsLocalFirst(cache, context).slice(1)));
+  const copies = [...others].map((other) => `${arn.bucket(deploymentNames(config).copyBucket(other))}/*`);
   const allow = (sid: string, actions: string[], resources: string[]) =>
     role.addToPrincipalPolicy(new PolicyStatement({ sid, actions, resources, conditions: inOwnAccount(context) }));
-  allow('ReadRules', ['s3:GetReplicationConfiguration', 's3:ListBucket'], [own]);
+  allow('ReadRules', ['s3:GetReplicationConfiguration', 's3:ListBucket'], [localBucket]);
   allow(
     'ReadVersions',
     ['s3:GetObjectVersionForReplication', 's3:GetObjectVersionAcl', 's3:GetObjectVersionTagging'],
-    [`${own}/*`],
+    [`${localBucket}/*`],
   );
   allow('WriteCopies', ['s3:ReplicateObject', 's3:ReplicateTags'], copies);
   acknowledgeWildcard(role, {
-    resources: [`${own}/*`, ...copies],
+    resources: [`${localBucket}/*`, ...copies],
     because: 'Every backup in the bucket is replicated.',
   });
 };

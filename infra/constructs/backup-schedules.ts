@@ -6,7 +6,7 @@ import type { IStateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
 import { type BackedUpCache, intervalMs } from '../../functions/contract/backups.ts';
 
-interface Scheduled {
+interface BackupScheduleProps {
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly backup: IStateMachine;
@@ -21,7 +21,10 @@ interface Scheduled {
  * because its start date would have to be renewed on every deployment.
  * https://docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html
  */
-export const scheduleBackups = (scope: Construct, { name, cache, backup, role }: Scheduled): readonly Schedule[] => {
+export const scheduleBackups = (
+  scope: Construct,
+  { name, cache, backup, role }: BackupScheduleProps,
+): readonly Schedule[] => {
   const add = (id: string, schedule: ScheduleExpression, description = `Backs ${name} up.`) =>
     new Schedule(scope, id, {
       schedule,

@@ -1,15 +1,15 @@
 import { Duration } from 'aws-cdk-lib';
 import { ScheduleExpression } from 'aws-cdk-lib/aws-scheduler';
 import type { Construct } from 'constructs';
-import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
+import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
+import type { Grants } from './grants/all-grants.ts';
 import type { BackupGrants } from './grants/backups.ts';
 import { loadBackupsWithLogs, readClustersAndTags } from './grants/kept-settings.ts';
 import { isLarge } from './grants/own-names.ts';
-import type { Grants } from './grants/vocabulary.ts';
-import { cachesAt, type RegionContext } from './region-context.ts';
-import { TaskFunction, tasksIn } from './task-function.ts';
+import { cachesInRegion, type RegionContext } from './region-context.ts';
+import { createTaskFactory, TaskFunction } from './task-function.ts';
 
-interface Given {
+interface TaskProps {
   readonly context: RegionContext;
   /** The `BackupGrants` for backed-up caches override the `Grants` with the same name. */
   readonly may: Omit<Grants, keyof BackupGrants> & BackupGrants;
@@ -21,8 +21,8 @@ type Tasks = Readonly<Record<string, TaskFunction>>;
  * The functions of the `backup` workflow, keyed by state name. They can write and delete backups but cannot modify a
  * cluster.
  */
-export const backupTasks = (scope: Construct, { context, may }: Given): Tasks => {
-  const task = tasksIn(scope, context);
+export const backupTasks = (scope: Construct, { context, may }: TaskProps): Tasks => {
+  const task = createTaskFactory(scope, context);
   return {
     OpenBackup: task('OpenBackup', [
       may.readClusters,
@@ -58,7 +58,7 @@ export const backupTasks = (scope: Construct, { context, may }: Given): Tasks =>
       may.readBackups,
       may.removeBackups,
     ]),
-    CloseBackup: task('CloseBackup', [may.pagePeople, may.emitEvents, may.removeSnapshots]),
+    CloseBackup: task('CloseBackup', [may.publishPages, may.emitEvents, may.removeSnapshots]),
   };
 };
 
@@ -66,12 +66,12 @@ export const backupTasks = (scope: Construct, { context, may }: Given): Tasks =>
  * The functions of the `restore` workflow. Only `CreateCluster` can create a cluster, and only a configured cluster or
  * a test cluster. None of them can delete a cluster.
  */
-export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks => {
-  const task = tasksIn(scope, context);
-  const checking = [may.readClusters, may.touchCaches, may.useCredentials];
+export const restoreTasks = (scope: Construct, { context, may }: TaskProps): Tasks => {
+  const task = createTaskFactory(scope, context);
+  const checkGrants = [may.readClusters, may.touchCaches, may.useCredentials];
   return {
     OpenRestore: task('OpenRestore', [
-      ...checking,
+      ...checkGrants,
       may.readOtherClusters,
       may.readNodes,
       may.readEndpoints,
@@ -93,16 +93,16 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
       may.noteInJournal,
     ]),
     CheckCluster: task('CheckCluster', [
-      ...checking,
+      ...checkGrants,
       may.readTests,
       may.connectToTests,
       may.checkRestored,
-      may.pagePeople,
+      may.publishPages,
     ]),
     /** The timeout is long because this function waits for the user's function. */
     WarmUp: task('WarmUp', [may.readClusters, may.warmUp], 885),
     PublishCache: task('PublishCache', [
-      ...checking,
+      ...checkGrants,
       may.readOtherClusters,
       may.readEndpoints,
       may.readCacheCopiesToWrite,
@@ -112,7 +112,7 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
       may.readJournal,
     ]),
     CloseRestore: task('CloseRestore', [
-      may.pagePeople,
+      may.publishPages,
       may.emitEvents,
       may.noteInJournal,
       may.readJournal,
@@ -126,11 +126,17 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
 };
 
 /** Creates the functions that check the caches every minute and the restore prerequisites every five minutes. */
-export const watchers = (
+export const createMonitorFunctions = (
   scope: Construct,
-  { context, may }: Given,
+  { context, may }: TaskProps,
 ): { readonly watch: TaskFunction; readonly measure: TaskFunction; readonly schedule: Construct } => {
-  const props = { config: context.config, memorySize: 256, timeout: Duration.seconds(60), ...onlyNow, ...untraced };
+  const props = {
+    config: context.config,
+    memorySize: 256,
+    timeout: Duration.seconds(60),
+    ...withoutRetries,
+    ...untraced,
+  };
   const watch = new TaskFunction(scope, 'WatchCaches', {
     ...props,
     description: 'Publishes the endpoints of backed-up caches, and pages while one is not accepting writes.',
@@ -147,13 +153,13 @@ export const watchers = (
       may.readJournal,
       may.changeJournal,
       may.noteInJournal,
-      may.pagePeople,
+      may.publishPages,
       // Only pages need this. If a longer policy might not fit, pages omit the backup age.
       ...(context.config.fewerWakes === 'grouped' || !isLarge(context) ? [may.readBackups] : []),
     ],
   });
-  const isRestoring = cachesAt(context).some(([, { restore }]) => restore[context.region]);
-  const ahead = [
+  const isRestoring = cachesInRegion(context).some(([, { restore }]) => restore[context.region]);
+  const readinessGrants = [
     may.readPrerequisites,
     may.readClustersInUse,
     may.readSecrets,
@@ -169,9 +175,9 @@ export const watchers = (
       may.readBackups,
       may.readJournal,
       may.noteInJournal,
-      may.pagePeople,
+      may.publishPages,
       may.checkAhead,
-      ...(isRestoring ? ahead : []),
+      ...(isRestoring ? readinessGrants : []),
     ],
   });
   const schedule = new EveryMinute(scope, 'EveryMinute', { context, target: watch });

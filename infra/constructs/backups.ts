@@ -5,17 +5,17 @@ import { StepFunctionsStartExecution } from 'aws-cdk-lib/aws-scheduler-targets';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
-import { pageOnBackupAges } from './alarms/backups.ts';
+import { addBackupAgeAlarms } from './alarms/backups.ts';
 import type { Paging } from './alarms/parts.ts';
-import { pageIfUnwatched } from './alarms/unwatched.ts';
+import { addUnwatchedAlarm } from './alarms/unwatched.ts';
 import { BackupBucket } from './backup-buckets.ts';
 import { scheduleBackups } from './backup-schedules.ts';
-import { backupTasks, restoreTasks, watchers } from './backup-tasks.ts';
-import { scheduler } from './every-minute.ts';
+import { backupTasks, createMonitorFunctions, restoreTasks } from './backup-tasks.ts';
+import { schedulerPrincipal } from './every-minute.ts';
+import type { GrantProps } from './grants/all-grants.ts';
 import { backupGrants } from './grants/backups.ts';
-import { journalOfCaches } from './grants/journal.ts';
-import type { Granted } from './grants/vocabulary.ts';
-import { cachesAt } from './region-context.ts';
+import { cacheJournalGrants } from './grants/journal.ts';
+import { cachesInRegion } from './region-context.ts';
 import { TouchCache } from './touch-cache.ts';
 import { Workflow } from './workflow.ts';
 
@@ -30,13 +30,13 @@ export class Backups extends Construct {
   /** Invokes `WatchCaches` every minute. */
   readonly watchSchedule: Construct;
 
-  constructor(scope: Construct, id: string, { context, allow, page }: Granted & Pick<Paging, 'page'>) {
+  constructor(scope: Construct, id: string, { context, allow, page }: GrantProps & Pick<Paging, 'page'>) {
     super(scope, id);
-    const may = { ...allow, ...journalOfCaches(context, allow), ...backupGrants(context) };
+    const may = { ...allow, ...cacheJournalGrants(context, allow), ...backupGrants(context) };
     new BackupBucket(this, 'Bucket', { context });
     // These share a scope with the datastores' functions, so that CloudFormation updates the function when a cache gets
     // a standby and moves to `datastores`. It could not create a second function with the same name.
-    const caches = cachesAt(context).map(([name, cache]) => ({
+    const caches = cachesInRegion(context).map(([name, cache]) => ({
       name,
       cache,
       touchCache: new TouchCache(scope, `TouchCache-${name}`, { context, name, datastore: cache, kind: 'backups' }),
@@ -45,23 +45,23 @@ export class Backups extends Construct {
       new Workflow(this, name === names.backup ? 'Backup' : 'Restore', {
         context,
         name,
-        page: allow.pagePeople,
-        tasks: (inside) => tasks(inside, { context, may }),
+        page: allow.publishPages,
+        tasks: (workflowScope) => tasks(workflowScope, { context, may }),
       }).stateMachine;
     this.backup = workflow(names.backup, backupTasks);
     this.restore = workflow(names.restore, restoreTasks);
 
-    const { watch, measure, schedule: watchSchedule } = watchers(this, { context, may });
+    const { watch, measure, schedule: watchSchedule } = createMonitorFunctions(this, { context, may });
     this.watchSchedule = watchSchedule;
     watch.node.addDependency(...caches.map(({ touchCache }) => touchCache));
     const paging = { page, config: context.config };
-    pageIfUnwatched(this, {
+    addUnwatchedAlarm(this, {
       watch,
       trouble: 'caches-unwatched',
       ...paging,
     });
 
-    const role = new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: scheduler(context) });
+    const role = new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: schedulerPrincipal(context) });
     for (const { name, cache, touchCache } of caches) {
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the role's
       // policy, the start would be denied, and the scheduler does not retry a denied call.
@@ -70,8 +70,8 @@ export class Backups extends Construct {
       const expression = cache.restore[context.region]?.testSchedule;
       if (expression !== undefined) this.testAt(name, { expression, role });
     }
-    const measured = cachesAt(context).filter(([, { restore }]) => restore[context.region]);
-    pageOnBackupAges(this, { caches: measured, measure, ...paging });
+    const measured = cachesInRegion(context).filter(([, { restore }]) => restore[context.region]);
+    addBackupAgeAlarms(this, { caches: measured, measure, ...paging });
   }
 
   private testAt(name: string, { expression, role }: { readonly expression: string; readonly role: IRole }): void {

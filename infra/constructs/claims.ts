@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { CfnOutput } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
-import { spareIn } from '../../functions/contract/backup-clusters.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
-import { kindAt } from '../../functions/contract/kinds.ts';
-import { cachesAt, datastoresAt, type RegionContext, subjectsAt } from './region-context.ts';
+import { getSpareId } from '../../functions/contract/backup-clusters.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { getClusterKind } from '../../functions/contract/kinds.ts';
+import { cachesInRegion, datastoresInRegion, type RegionContext, subjectsInRegion } from './region-context.ts';
 
 /**
  * A resource that only one deployment may control. Two deployments would issue competing promotions or move each
@@ -19,23 +19,23 @@ export interface Claim {
 }
 
 /** Lists the Global Datastores, clusters and DNS records that a deployment controls in a Region. Pure. */
-export const claimsAt = (context: RegionContext): readonly Claim[] => [
-  ...datastoresAt(context).map(([name, { globalReplicationGroupId: id }]) => ({
+export const listRegionClaims = (context: RegionContext): readonly Claim[] => [
+  ...datastoresInRegion(context).map(([name, { globalReplicationGroupId: id }]) => ({
     setting: `datastores.${name}.globalReplicationGroupId`,
     what: id,
     exportName: `failover:datastore:${id}`,
   })),
-  ...subjectsAt(context).map(({ setting, replicationGroups }) => {
+  ...subjectsInRegion(context).map(({ setting, replicationGroups }) => {
     const id = String(replicationGroups[context.region]).toLowerCase();
-    return { setting: `${setting}.replicationGroups`, what: id, exportName: exportOfCluster(context, id) };
+    return { setting: `${setting}.replicationGroups`, what: id, exportName: clusterExportName(context, id) };
   }),
-  ...cachesAt(context).flatMap(([name, cache]) => {
-    const id = spareIn(cache, context.region);
+  ...cachesInRegion(context).flatMap(([name, cache]) => {
+    const id = getSpareId(cache, context.region);
     const setting = `backups.${name}.restore.${context.region}.spare`;
-    return id === undefined ? [] : { setting, what: id, exportName: exportOfCluster(context, id) };
+    return id === undefined ? [] : { setting, what: id, exportName: clusterExportName(context, id) };
   }),
-  ...subjectsAt(context).flatMap(({ setting, dns }) =>
-    dns === 'none' ? [] : { setting: `${setting}.dns.record`, what: dns.record, exportName: exportOfRecord(dns) },
+  ...subjectsInRegion(context).flatMap(({ setting, dns }) =>
+    dns === 'none' ? [] : { setting: `${setting}.dns.record`, what: dns.record, exportName: recordExportName(dns) },
   ),
 ];
 
@@ -45,9 +45,9 @@ export const claimsAt = (context: RegionContext): readonly Claim[] => [
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-stack-exports.html
  */
 export const exportClaims = (scope: Construct, context: RegionContext): void => {
-  for (const exportName of new Set(claimsAt(context).map((claim) => claim.exportName))) {
-    const id = `Claim${digestOf(exportName)}`;
-    new CfnOutput(scope, id, { exportName, value: namesIn(context.config).stem }).overrideLogicalId(id);
+  for (const exportName of new Set(listRegionClaims(context).map((claim) => claim.exportName))) {
+    const id = `Claim${shortHash(exportName)}`;
+    new CfnOutput(scope, id, { exportName, value: deploymentNames(context.config).stem }).overrideLogicalId(id);
   }
 };
 
@@ -55,11 +55,11 @@ export const exportClaims = (scope: Construct, context: RegionContext): void => 
  * A serverless cache can have the same name as a replication group. A standalone node's ID can become a replication
  * group's ID.
  */
-const exportOfCluster = ({ config, region }: RegionContext, id: string): string =>
-  `failover:${kindAt(config, { region, id }) === 'serverless' ? 'serverless' : 'cluster'}:${id}`;
+const clusterExportName = ({ config, region }: RegionContext, id: string): string =>
+  `failover:${getClusterKind(config, { region, id }) === 'serverless' ? 'serverless' : 'cluster'}:${id}`;
 
 /** An export name cannot contain dots or underscores, and is too short for the longest DNS name. */
-const exportOfRecord = ({ zone, record }: { readonly zone: string; readonly record: string }): string =>
-  `failover:record:${record.replace(/\..*|[^a-z0-9-]/g, '').slice(0, 24)}:${digestOf(`${zone} ${record}`)}`;
+const recordExportName = ({ zone, record }: { readonly zone: string; readonly record: string }): string =>
+  `failover:record:${record.replace(/\..*|[^a-z0-9-]/g, '').slice(0, 24)}:${shortHash(`${zone} ${record}`)}`;
 
-const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 12);
+const shortHash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 12);

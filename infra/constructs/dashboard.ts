@@ -15,13 +15,13 @@ import {
 import { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
 import { gdf, print } from '../../functions/contract/advice.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { metrics, pagedLogLine, runbookPath } from '../../functions/contract/names.ts';
-import { metricOf, perMinute } from './alarms/parts.ts';
-import { backupAges, fullWidth, primaries } from './dashboard-top.ts';
+import { createSubjectMetric, perMinute } from './alarms/parts.ts';
+import { backupAgeWidgets, fullWidth, primaryRegionsWidget } from './dashboard-top.ts';
 import type { Grant } from './grants/grant.ts';
-import { datastoresAt, type RegionContext } from './region-context.ts';
-import { logGroupsOf, TaskFunction } from './task-function.ts';
+import { datastoresInRegion, type RegionContext } from './region-context.ts';
+import { listLogGroupNames, TaskFunction } from './task-function.ts';
 
 /**
  * Adds a Region's dashboard. It shows the alarms and workflows that already exist in `scope`, and the pages sent by the
@@ -29,25 +29,25 @@ import { logGroupsOf, TaskFunction } from './task-function.ts';
  */
 export const addDashboard = (
   scope: Construct,
-  { context, pagePeople }: { readonly context: RegionContext; readonly pagePeople: Grant },
+  { context, publishPages }: { readonly context: RegionContext; readonly publishPages: Grant },
 ): Dashboard => {
   const all = scope.node.findAll();
   const functions = all.filter((each) => each instanceof TaskFunction);
   const machines = all.filter((each) => each instanceof StateMachine);
   return new Dashboard(scope, 'Dashboard', {
-    dashboardName: namesIn(context.config).dashboard(context.region),
+    dashboardName: deploymentNames(context.config).dashboard(context.region),
     defaultInterval: Duration.hours(3),
     widgets: [
       [heading(context)],
-      [primaries(context, functions)],
-      backupAges(context),
+      [primaryRegionsWidget(context, functions)],
+      backupAgeWidgets(context),
       alarmStates(
         context,
         all.filter((each) => each instanceof AlarmBase),
       ),
-      [lastPages(functions.filter(({ may }) => may.includes(pagePeople)))],
-      replication(context),
-      machines.map(runsOf),
+      [recentPagesWidget(functions.filter(({ may }) => may.includes(publishPages)))],
+      replicationWidgets(context),
+      machines.map(runsWidget),
     ].filter((row) => row.length > 0),
   });
 };
@@ -66,8 +66,8 @@ const heading = ({ region, config, config: { runbook } }: RegionContext): IWidge
 const alarmsPerWidget = 100;
 
 const alarmStates = (context: RegionContext, all: readonly AlarmBase[]): IWidget[] => {
-  const silent = '. In the primary Region, data-arriving and primary-reachable have no data';
-  const note = datastoresAt(context).length > 0 ? silent : '';
+  const noDataNote = '. In the primary Region, data-arriving and primary-reachable have no data';
+  const note = datastoresInRegion(context).length > 0 ? noDataNote : '';
   const length = Math.ceil(all.length / alarmsPerWidget);
   return Array.from({ length }, (_, index) => {
     const title = `Alarms${length > 1 ? ` (part ${index + 1} of ${length})` : ''}, most recently changed first${note}`;
@@ -77,10 +77,10 @@ const alarmStates = (context: RegionContext, all: readonly AlarmBase[]): IWidget
   });
 };
 
-const lastPages = (functions: readonly TaskFunction[]): IWidget =>
+const recentPagesWidget = (functions: readonly TaskFunction[]): IWidget =>
   new LogQueryWidget({
     title: 'Recent pages',
-    logGroupNames: logGroupsOf(functions),
+    logGroupNames: listLogGroupNames(functions),
     queryLines: [
       `filter message = "${pagedLogLine}"`,
       'fields @timestamp, subject, clients',
@@ -90,13 +90,13 @@ const lastPages = (functions: readonly TaskFunction[]): IWidget =>
     width: fullWidth,
   });
 
-const replication = (context: RegionContext): IWidget[] => {
-  const datastores = datastoresAt(context).map(([name]) => name);
+const replicationWidgets = (context: RegionContext): IWidget[] => {
+  const datastores = datastoresInRegion(context).map(([name]) => name);
   // Each minute shows its worst value, so that a single failed check is visible.
   const worst = { period: Duration.minutes(1), statistic: Stats.MINIMUM };
-  const linesOf = (metric: string) =>
-    datastores.map((name) => metricOf(metric, { name, ...worst }).with({ label: name }));
-  const checks = (title: string, metric: string) => graph(`${title} (1 = yes, 0 = no)`, linesOf(metric), 1);
+  const metricsFor = (metric: string) =>
+    datastores.map((name) => createSubjectMetric(metric, { name, ...worst }).with({ label: name }));
+  const checks = (title: string, metric: string) => graph(`${title} (1 = yes, 0 = no)`, metricsFor(metric), 1);
   // ElastiCache reports lag per node, and the configuration does not list nodes.
   const lag = new MathExpression({
     expression: `SEARCH('{AWS/ElastiCache,CacheClusterId,CacheNodeId} MetricName="GlobalDatastoreReplicationLag"', 'Maximum', 60)`,
@@ -111,7 +111,7 @@ const replication = (context: RegionContext): IWidget[] => {
   ];
 };
 
-const runsOf = (machine: StateMachine): IWidget =>
+const runsWidget = (machine: StateMachine): IWidget =>
   graph(`Runs of ${machine.stateMachineName}`, [
     machine.metricStarted({ ...perMinute, label: 'started' }),
     machine.metricFailed({ ...perMinute, label: 'failed' }),

@@ -9,7 +9,7 @@ import { functionCode, root } from './files.ts';
  * The single asset that all functions share. It contains their code and `config.json`, so that a failover does not
  * depend on reading the configuration from anywhere else.
  */
-export const bundled = (config: Config): Code => {
+export const createFunctionAsset = (config: Config): Code => {
   const configuration = `${JSON.stringify(config, undefined, 2)}\n`;
 
   return Code.fromAsset(root, {

@@ -3,35 +3,35 @@ import { Schedule, ScheduleExpression, ScheduleTargetInput } from 'aws-cdk-lib/a
 import { StepFunctionsStartExecution } from 'aws-cdk-lib/aws-scheduler-targets';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
-import { awayOf } from '../../functions/contract/game-day-setup.ts';
+import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import { names } from '../../functions/contract/names.ts';
+import { assessPublication, type GrantProps } from './grants/all-grants.ts';
 import { cacheGrants } from './grants/caches.ts';
 import type { Grant } from './grants/grant.ts';
-import { assessPublication, type Granted } from './grants/vocabulary.ts';
 import type { RegionContext } from './region-context.ts';
-import { datastoresAt } from './region-context.ts';
-import { type TaskFunction, tasksIn } from './task-function.ts';
+import { datastoresInRegion } from './region-context.ts';
+import { createTaskFactory, type TaskFunction } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 
 /** Whether this Region is the game day target of any datastore. */
 export const hasGameDays = (context: RegionContext): boolean =>
-  datastoresAt(context).some(([, datastore]) => awayOf(datastore) === context.region);
+  datastoresInRegion(context).some(([, datastore]) => getGameDayTarget(datastore) === context.region);
 
 /** The `game-day` state machine, which rehearses a failover to this Region, and its schedules. */
 export class GameDays extends Construct {
   readonly stateMachine: StateMachine;
 
-  constructor(scope: Construct, id: string, { context, allow }: Granted) {
+  constructor(scope: Construct, id: string, { context, allow }: GrantProps) {
     super(scope, id);
     const { stateMachine } = new Workflow(this, 'Workflow', {
       context,
       name: names.gameDay,
-      tasks: (workflow) => tasksOf(workflow, { context, allow }),
+      tasks: (workflow) => createTasks(workflow, { context, allow }),
     });
 
     this.stateMachine = stateMachine;
-    for (const [name, datastore] of datastoresAt(context)) {
-      const expression = awayOf(datastore) === context.region ? datastore.gameDays?.schedule : undefined;
+    for (const [name, datastore] of datastoresInRegion(context)) {
+      const expression = getGameDayTarget(datastore) === context.region ? datastore.gameDays?.schedule : undefined;
       if (expression === undefined) continue;
       new Schedule(this, `Schedule-${name}`, {
         schedule: ScheduleExpression.expression(expression),
@@ -48,8 +48,8 @@ export class GameDays extends Construct {
 }
 
 /** Creates one function per Task state, keyed by state name, with its permissions. */
-const tasksOf = (scope: Construct, { context, allow }: Granted): Readonly<Record<string, TaskFunction>> => {
-  const task = tasksIn(scope, context);
+const createTasks = (scope: Construct, { context, allow }: GrantProps): Readonly<Record<string, TaskFunction>> => {
+  const task = createTaskFactory(scope, context);
   const outages = withOutages(context);
   const forOutages = (grant: Grant): readonly Grant[] => (outages ? [grant] : []);
   const open = task('OpenGameDay', [
@@ -65,7 +65,7 @@ const tasksOf = (scope: Construct, { context, allow }: Granted): Readonly<Record
     OpenGameDay: open,
     // Without `outageLimit`, `OpenGameDay` blocks every outage. This state is then never entered, but it must still
     // reference a function.
-    HoldOutage: outages ? task('HoldOutage', holdOutage({ context: outages, allow })) : open,
+    HoldOutage: outages ? task('HoldOutage', holdOutageGrants({ context: outages, allow })) : open,
     TryAlarmPath: task('TryAlarmPath', [allow.forceAlarms, allow.readReplicationLag]),
     MoveAway: task('MoveAway', [allow.startMoves(context.region), allow.readSwitch]),
     // Likewise, this state is never entered without `ecsServices`.
@@ -79,10 +79,14 @@ const tasksOf = (scope: Construct, { context, allow }: Granted): Readonly<Record
       allow.readJournal,
       allow.readMembers,
     ]),
-    MoveHome: task('MoveHome', [allow.startMoves(...homesOf(context)), allow.readSwitches, allow.readOwnEndpoint]),
+    MoveHome: task('MoveHome', [
+      allow.startMoves(...listHomeRegions(context)),
+      allow.readSwitches,
+      allow.readOwnEndpoint,
+    ]),
     JudgeGameDay: task('JudgeGameDay', [
       allow.readRoles,
-      allow.pagePeople,
+      allow.publishPages,
       allow.emitEvents,
       allow.noteInJournal,
       ...forOutages(allow.readAcknowledged),
@@ -92,15 +96,15 @@ const tasksOf = (scope: Construct, { context, allow }: Granted): Readonly<Record
 
 /** Narrows the context to the datastores for which this Region may inject an outage. Undefined if there are none. */
 const withOutages = (context: RegionContext): RegionContext | undefined => {
-  const allowed = datastoresAt(context).filter(
-    ([, datastore]) => awayOf(datastore) === context.region && datastore.gameDays?.outageLimit !== undefined,
+  const allowed = datastoresInRegion(context).filter(
+    ([, datastore]) => getGameDayTarget(datastore) === context.region && datastore.gameDays?.outageLimit !== undefined,
   );
   const config = { ...context.config, datastores: Object.fromEntries(allowed) };
   return allowed.length > 0 ? { ...context, config } : undefined;
 };
 
 /** `HoldOutage` can pause only the datastores in `context`. It cannot start a run or promote a cluster. */
-const holdOutage = ({ context, allow }: Granted): readonly Grant[] => {
+const holdOutageGrants = ({ context, allow }: GrantProps): readonly Grant[] => {
   const { fenceCaches, touchCaches, useCredentials } = cacheGrants(context);
   return [
     fenceCaches,
@@ -113,10 +117,10 @@ const holdOutage = ({ context, allow }: Granted): readonly Grant[] => {
     allow.readJournal,
     allow.changeJournal,
     allow.describeRuns,
-    allow.pagePeople,
+    allow.publishPages,
   ];
 };
 
-const homesOf = (context: RegionContext): readonly string[] => [
-  ...new Set(datastoresAt(context).flatMap(([, { gameDays }]) => gameDays?.home ?? [])),
+const listHomeRegions = (context: RegionContext): readonly string[] => [
+  ...new Set(datastoresInRegion(context).flatMap(([, { gameDays }]) => gameDays?.home ?? [])),
 ];

@@ -22,12 +22,15 @@ export interface OwnNetworkProps {
 }
 
 /** The VPC that was passed to a construct, converted to the form that its functions need. */
-interface OwnNetwork {
+interface ResolvedNetwork {
   readonly connections: Connections;
   readonly vpcConfig: CfnFunction.VpcConfigProperty | undefined;
 }
 
-export const ownNetwork = (scope: Construct, { vpc, vpcSubnets, securityGroups }: OwnNetworkProps): OwnNetwork => {
+export const resolveConstructNetwork = (
+  scope: Construct,
+  { vpc, vpcSubnets, securityGroups }: OwnNetworkProps,
+): ResolvedNetwork => {
   if (vpc === undefined) return { connections: new Connections(), vpcConfig: undefined };
   const groups = [
     ...(securityGroups ?? [
@@ -45,7 +48,7 @@ export const ownNetwork = (scope: Construct, { vpc, vpcSubnets, securityGroups }
  * Returns the network for a function that connects to a cache, from the configuration or otherwise from the construct's
  * VPC.
  */
-export const vpcConfigOf = (
+export const getVpcConfig = (
   { region, vpcConfig }: RegionContext,
   { network, path }: { readonly network: Readonly<Record<string, Network>>; readonly path: string },
 ): CfnFunction.VpcConfigProperty => {

@@ -12,25 +12,25 @@ import { arns, type RegionContext } from './region-context.ts';
  * A health check can have ten tags, and one is reserved for the `Name` that the runbook uses to find it.
  * https://docs.aws.amazon.com/Route53/latest/APIReference/API_ChangeTagsForResource.html
  */
-const tagsOfHealthCheck = 9;
+const maxHealthCheckTags = 9;
 
 /**
  * The resource types that may reject tags in a Region, which would fail the deployment. GovCloud and China do not
  * support tags on event source mappings, and the CloudFormation schema for China does not support them on dashboards.
  * https://docs.aws.amazon.com/govcloud-us/latest/UserGuide/govcloud-lambda.html
  */
-export const untaggableIn = (region: string): readonly string[] =>
+export const listUntaggableTypes = (region: string): readonly string[] =>
   (partitionOf(region) ?? 'aws') === 'aws' ? [] : ['AWS::Lambda::EventSourceMapping', 'AWS::CloudWatch::Dashboard'];
 
 /** Applies the configured tags to all resources under `scope`, and the configured permissions boundary to all roles. */
 export const applyPlatformSettings = (scope: Construct, context: RegionContext): void => {
   const { tags = {}, permissionsBoundary } = context.config;
-  const onHealthChecks = Object.keys(tags)
+  const healthCheckTagKeys = Object.keys(tags)
     .filter((key) => key !== 'Name')
-    .slice(0, tagsOfHealthCheck);
+    .slice(0, maxHealthCheckTags);
   for (const [key, value] of Object.entries(tags)) {
-    const full = onHealthChecks.includes(key) ? [] : [CfnHealthCheck.CFN_RESOURCE_TYPE_NAME];
-    Tags.of(scope).add(key, value, { excludeResourceTypes: [...full, ...untaggableIn(context.region)] });
+    const excluded = healthCheckTagKeys.includes(key) ? [] : [CfnHealthCheck.CFN_RESOURCE_TYPE_NAME];
+    Tags.of(scope).add(key, value, { excludeResourceTypes: [...excluded, ...listUntaggableTypes(context.region)] });
   }
   if (permissionsBoundary === undefined) return;
   const boundary = ManagedPolicy.fromManagedPolicyArn(scope, 'Boundary', arns(context).policy(permissionsBoundary));

@@ -11,19 +11,20 @@ import { policyTooLong } from '../not-synthesised.ts';
 const max = { inline: 10_240, managed: 6_144, attached: 10 };
 
 /** Fails synthesis for policies that IAM would reject in the middle of a deployment. */
-export const refuseLongPolicies = (scope: IConstruct): void =>
+export const validatePolicySizes = (scope: IConstruct): void =>
   scope.node.addValidation({
     validate: () =>
       scope.node
         .findAll()
-        .flatMap((each) => problemOf(each) ?? [])
+        .flatMap((each) => findSizeProblem(each) ?? [])
         .map((text) => `${policyTooLong}: ${text}`),
   });
 
-const problemOf = (construct: IConstruct): string | undefined => {
-  if (construct instanceof Policy) return problem(construct, lengthOf(construct, construct.document), max.inline);
+const findSizeProblem = (construct: IConstruct): string | undefined => {
+  if (construct instanceof Policy)
+    return checkLength(construct, policyLength(construct, construct.document), max.inline);
   if (construct instanceof ManagedPolicy)
-    return problem(construct, lengthOf(construct, construct.document), max.managed);
+    return checkLength(construct, policyLength(construct, construct.document), max.managed);
   if (!(construct instanceof Role)) return undefined;
   const overflow = construct.node.findAll().filter((each) => each instanceof ManagedPolicy);
   return overflow.length > max.attached
@@ -31,9 +32,9 @@ const problemOf = (construct: IConstruct): string | undefined => {
     : undefined;
 };
 
-const problem = ({ node }: IConstruct, length: number, limit: number): string | undefined =>
+const checkLength = ({ node }: IConstruct, length: number, limit: number): string | undefined =>
   length > limit ? `${node.path}: IAM allows ${limit} characters, but this policy has ${length}` : undefined;
 
 /** Counts 120 characters for each reference, which is replaced with an ARN during deployment. */
-const lengthOf = (scope: IConstruct, document: PolicyDocument): number =>
+const policyLength = (scope: IConstruct, document: PolicyDocument): number =>
   JSON.stringify(Stack.of(scope).resolve(document)).replace(/\{"(?:Ref|Fn::GetAtt)":[^}]*\}/g, 'x'.repeat(120)).length;

@@ -5,21 +5,21 @@ import { ContextAttribute, ScheduleTargetInput } from 'aws-cdk-lib/aws-scheduler
 import { Queue, QueueEncryption } from 'aws-cdk-lib/aws-sqs';
 import { Construct } from 'constructs';
 import { variables } from '../../functions/contract/settings.ts';
-import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
-import type { Granted } from './grants/vocabulary.ts';
-import { datastoresAt, isAnnouncing } from './region-context.ts';
+import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
+import type { GrantProps } from './grants/all-grants.ts';
+import { datastoresInRegion, isAnnouncing } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /** `Probe` checks the caches every 10 or 60 s and publishes the metrics for the alarms. */
 export class Probe extends Construct {
-  constructor(scope: Construct, id: string, { context, allow }: Granted) {
+  constructor(scope: Construct, id: string, { context, allow }: GrantProps) {
     super(scope, id);
     const probe = new TaskFunction(this, 'Probe', {
       config: context.config,
       description: 'Runs health checks on the caches and publishes the results.',
       timeout: Duration.seconds(60),
       memorySize: 256,
-      ...onlyNow,
+      ...withoutRetries,
       ...untraced,
       may: [
         allow.readTopologyHere,
@@ -31,13 +31,14 @@ export class Probe extends Construct {
         allow.noteInJournal,
         allow.readSwitch,
         allow.startRuns,
-        allow.pagePeople,
+        allow.publishPages,
         ...(isAnnouncing(context) ? [allow.nudgeOthers] : []),
       ],
     });
     const input = ScheduleTargetInput.fromObject({ scheduledAt: ContextAttribute.scheduledTime });
     new EveryMinute(this, 'EveryMinute', { context, target: probe, input });
-    if (datastoresAt(context).some(([, { profile }]) => profile === 'fast')) new CheckQueue(this, 'Checks', { probe });
+    if (datastoresInRegion(context).some(([, { profile }]) => profile === 'fast'))
+      new CheckQueue(this, 'Checks', { probe });
   }
 }
 

@@ -2,16 +2,16 @@ import { CfnOutput } from 'aws-cdk-lib';
 import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import { CfnManagedPolicy, PolicyDocument, PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import type { Construct } from 'constructs';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { backupGrants } from './grants/backups.ts';
 import { flagGrants } from './grants/flags.ts';
 import type { Statement } from './grants/grant.ts';
-import { clustersAt, describing } from './grants/kinds.ts';
+import { describePermissions, listRegionClusters } from './grants/kinds.ts';
 import { recordGrants } from './grants/records.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns, cachesAt } from './region-context.ts';
+import { arns, cachesInRegion } from './region-context.ts';
 
 interface Props {
   readonly context: RegionContext;
@@ -24,7 +24,7 @@ interface Props {
  */
 export class ReaderPolicy extends CfnManagedPolicy {
   constructor(scope: Construct, id: string, props: Props) {
-    const statements = reads(props);
+    const statements = readStatements(props);
     // Do not change the description. IAM cannot update it, so CloudFormation would replace this policy with an
     // unattached one.
     const description = 'Read the state and the runs of the failover, and no backups';
@@ -44,14 +44,17 @@ export class ReaderPolicy extends CfnManagedPolicy {
  */
 const workflows = [names.stateMachine, names.gameDay, names.backup, names.restore];
 
-const reads = ({ context, journal }: Props): readonly Statement[] => {
+const readStatements = ({ context, journal }: Props): readonly Statement[] => {
   const arn = arns(context);
   return [
     {
       sid: 'ReadCachesAndAlarms',
       actions: [
         'elasticache:DescribeGlobalReplicationGroups',
-        ...new Set(['elasticache:DescribeReplicationGroups', ...describing(context, clustersAt(context)).actions]),
+        ...new Set([
+          'elasticache:DescribeReplicationGroups',
+          ...describePermissions(context, listRegionClusters(context)).actions,
+        ]),
         'cloudwatch:DescribeAlarms',
         'cloudwatch:DescribeAlarmHistory',
         'cloudwatch:GetMetricData',
@@ -66,8 +69,8 @@ const reads = ({ context, journal }: Props): readonly Statement[] => {
       actions: ['ssm:GetParameter', 'ssm:GetParameters', 'ssm:GetParameterHistory'],
       resources: [
         names.endpointParameter,
-        namesIn(context.config).switchParameter,
-        namesIn(context.config).acknowledgedParameter,
+        deploymentNames(context.config).switchParameter,
+        deploymentNames(context.config).acknowledgedParameter,
       ].map((name) => arn.parameter(name('*'))),
       because: 'One pattern matches the same parameter for every datastore.',
     },
@@ -81,12 +84,12 @@ const reads = ({ context, journal }: Props): readonly Statement[] => {
     {
       sid: 'FindJournal',
       actions: ['lambda:GetFunctionConfiguration'],
-      resources: [arn.function(namesIn(context.config).reconcile)],
+      resources: [arn.function(deploymentNames(context.config).reconcile)],
     },
     { sid: 'ReadJournal', actions: ['dynamodb:GetItem', 'dynamodb:Query'], resources: [journal.tableArn] },
     ...recordGrants(context).readRecords.statements,
     // Only listings and manifests, which do not contain cache keys.
-    ...(cachesAt(context).length > 0 ? backupGrants(context).readBackups.statements : []),
+    ...(cachesInRegion(context).length > 0 ? backupGrants(context).readBackups.statements : []),
     ...flagGrants(context).readFlags.statements,
   ];
 };

@@ -2,11 +2,11 @@ import { Duration } from 'aws-cdk-lib';
 import { Rule, RuleTargetInput } from 'aws-cdk-lib/aws-events';
 import { LambdaFunction } from 'aws-cdk-lib/aws-events-targets';
 import { Construct } from 'constructs';
-import { deployedSettingsOf, settingsVariable } from '../../functions/contract/deployed-settings.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
-import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
-import { assessPublication, type Granted } from './grants/vocabulary.ts';
-import { arns, datastoresAt } from './region-context.ts';
+import { buildDeployedSettings, settingsVariable } from '../../functions/contract/deployed-settings.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
+import { assessPublication, type GrantProps } from './grants/all-grants.ts';
+import { arns, datastoresInRegion } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**
@@ -17,16 +17,16 @@ import { TaskFunction } from './task-function.ts';
 export class Reconcile extends Construct {
   readonly function: TaskFunction;
 
-  constructor(scope: Construct, id: string, { context, allow }: Granted) {
+  constructor(scope: Construct, id: string, { context, allow }: GrantProps) {
     super(scope, id);
     this.function = new TaskFunction(this, 'Reconcile', {
       config: context.config,
-      functionName: namesIn(context.config).reconcile,
+      functionName: deploymentNames(context.config).reconcile,
       description: 'Keeps the published endpoints in sync with the primary, and starts the workflow when needed.',
       timeout: Duration.seconds(60),
-      ...onlyNow,
+      ...withoutRetries,
       ...untraced,
-      environment: { [settingsVariable]: JSON.stringify(deployedSettingsOf(datastoresAt(context))) },
+      environment: { [settingsVariable]: JSON.stringify(buildDeployedSettings(datastoresInRegion(context))) },
       may: [
         ...assessPublication(allow),
         allow.changeJournal,
@@ -43,7 +43,7 @@ export class Reconcile extends Construct {
         allow.deleteFlags,
         allow.startRuns,
         allow.describeRuns,
-        allow.pagePeople,
+        allow.publishPages,
         allow.readSubscriptions,
         allow.readConcurrency,
         allow.readClusterSettings,
@@ -61,7 +61,7 @@ export class Reconcile extends Construct {
         detailType: ['Step Functions Execution Status Change'],
         detail: { stateMachineArn: [arns(context).stateMachine], status: ['FAILED', 'TIMED_OUT', 'ABORTED'] },
       },
-      targets: [new LambdaFunction(this.function, { event: RuleTargetInput.fromObject({}), ...onlyNow })],
+      targets: [new LambdaFunction(this.function, { event: RuleTargetInput.fromObject({}), ...withoutRetries })],
     });
   }
 }

@@ -2,7 +2,7 @@ import type { CfnFunction } from 'aws-cdk-lib/aws-lambda';
 import { partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { type EcsService, serviceName } from '../../functions/contract/ecs-services.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -16,29 +16,29 @@ export interface RegionContext {
 }
 
 /** Lists the datastores that have a member in this Region, with their names. */
-export const datastoresAt = ({ config, region }: RegionContext): readonly (readonly [string, Datastore])[] =>
+export const datastoresInRegion = ({ config, region }: RegionContext): readonly (readonly [string, Datastore])[] =>
   Object.entries(config.datastores).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
 /** Lists the caches that this Region backs up or restores, with their names. */
-export const cachesAt = ({ config, region }: RegionContext): readonly (readonly [string, BackedUpCache])[] =>
+export const cachesInRegion = ({ config, region }: RegionContext): readonly (readonly [string, BackedUpCache])[] =>
   Object.entries(config.backups ?? {}).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
-interface Subject extends Pick<Datastore, 'dns' | 'replicationGroups'> {
+interface RegionSubject extends Pick<Datastore, 'dns' | 'replicationGroups'> {
   readonly name: string;
   /** The path of its settings in the configuration. */
   readonly setting: string;
 }
 
 /** Lists a Region's datastores and backed-up caches. */
-export const subjectsAt = (context: RegionContext): readonly Subject[] => [
-  ...datastoresAt(context).map(([name, each]) => ({ ...each, name, setting: `datastores.${name}` })),
-  ...cachesAt(context).map(([name, each]) => ({ ...each, name, setting: `backups.${name}` })),
+export const subjectsInRegion = (context: RegionContext): readonly RegionSubject[] => [
+  ...datastoresInRegion(context).map(([name, each]) => ({ ...each, name, setting: `datastores.${name}` })),
+  ...cachesInRegion(context).map(([name, each]) => ({ ...each, name, setting: `backups.${name}` })),
 ];
 
 /**
  * Lists a datastore's Regions, starting with this one. The fixed order keeps the templates consistent across Regions.
  */
-export const regionsOf = (
+export const regionsLocalFirst = (
   { replicationGroups }: Pick<Datastore, 'replicationGroups'>,
   { region }: RegionContext,
 ): readonly Region[] => [
@@ -48,17 +48,17 @@ export const regionsOf = (
 
 /** Every other Region that shares a datastore with this one. */
 export const otherRegions = (context: RegionContext): readonly Region[] => [
-  ...new Set(datastoresAt(context).flatMap(([, datastore]) => regionsOf(datastore, context).slice(1))),
+  ...new Set(datastoresInRegion(context).flatMap(([, datastore]) => regionsLocalFirst(datastore, context).slice(1))),
 ];
 
 /**
  * Builds the ARNs of resources that have fixed names. They are plain strings, because references would create
  * dependencies between stacks or constructs. `region` is the resource's Region.
  */
-export const arns = ({ config, region: here }: RegionContext) => {
+export const arns = ({ config, region: localRegion }: RegionContext) => {
   const { account } = config;
-  const { machine } = namesIn(config);
-  const partition = partitionOf(here) ?? 'aws';
+  const { machine } = deploymentNames(config);
+  const partition = partitionOf(localRegion) ?? 'aws';
   const arn = (service: string, region: string, rest: string) => `arn:${partition}:${service}:${region}:${rest}`;
   // ElastiCache stores all names in lowercase, and IAM compares ARNs case-sensitively.
   // https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/IAM.ResourceLevelPermissions.html
@@ -67,32 +67,32 @@ export const arns = ({ config, region: here }: RegionContext) => {
 
   return {
     partition,
-    function: (name: string, region: string = here) => arn('lambda', region, `${account}:function:${name}`),
-    alarm: (name: string) => arn('cloudwatch', here, `${account}:alarm:${name}`),
-    parameter: (name: string, region: string = here) => arn('ssm', region, `${account}:parameter${name}`),
-    stateMachine: arn('states', here, `${account}:stateMachine:${machine(names.stateMachine)}`),
-    workflow: (name: string, region: string = here) =>
+    function: (name: string, region: string = localRegion) => arn('lambda', region, `${account}:function:${name}`),
+    alarm: (name: string) => arn('cloudwatch', localRegion, `${account}:alarm:${name}`),
+    parameter: (name: string, region: string = localRegion) => arn('ssm', region, `${account}:parameter${name}`),
+    stateMachine: arn('states', localRegion, `${account}:stateMachine:${machine(names.stateMachine)}`),
+    workflow: (name: string, region: string = localRegion) =>
       arn('states', region, `${account}:stateMachine:${machine(name)}`),
-    executionsOf: (name: string, region: string = here) =>
+    executionsOf: (name: string, region: string = localRegion) =>
       arn('states', region, `${account}:execution:${machine(name)}:*`),
-    defaultBus: arn('events', here, `${account}:event-bus/default`),
-    scheduleGroup: arn('scheduler', here, `${account}:schedule-group/default`),
+    defaultBus: arn('events', localRegion, `${account}:event-bus/default`),
+    scheduleGroup: arn('scheduler', localRegion, `${account}:schedule-group/default`),
     /** The ARN of a global replication group does not include a Region. */
     globalReplicationGroup: (id: string) => elastiCache('', `globalreplicationgroup:${id}`),
     replicationGroup: (id: string, region: string) => elastiCache(region, `replicationgroup:${id}`),
-    snapshot: (name: string) => elastiCache(here, `snapshot:${name}`),
-    cluster: (id: string, region: string = here) => elastiCache(region, `cluster:${id}`),
+    snapshot: (name: string) => elastiCache(localRegion, `snapshot:${name}`),
+    cluster: (id: string, region: string = localRegion) => elastiCache(region, `cluster:${id}`),
     serverlessCache: (name: string, region: string) => elastiCache(region, `serverlesscache:${name}`),
-    serverlessSnapshot: (name: string) => elastiCache(here, `serverlesscachesnapshot:${name}`),
+    serverlessSnapshot: (name: string) => elastiCache(localRegion, `serverlesscachesnapshot:${name}`),
     /** A resource that a new cluster references. `kind` is `subnetgroup`, `parametergroup` or `usergroup`. */
-    cacheSetting: (kind: string, name: string) => elastiCache(here, `${kind}:${name}`),
-    ecsService: (service: EcsService) => arn('ecs', here, `${account}:service/${serviceName(service)}`),
+    cacheSetting: (kind: string, name: string) => elastiCache(localRegion, `${kind}:${name}`),
+    ecsService: (service: EcsService) => arn('ecs', localRegion, `${account}:service/${serviceName(service)}`),
     bucket: (name: string) => `arn:${partition}:s3:::${name}`,
     cacheUser: (id: string, region: string) => elastiCache(region, `user:${id}`),
     /** Any KMS key in this Region, including keys that other accounts share. */
-    anyKey: arn('kms', here, '*:key/*'),
+    anyKey: arn('kms', localRegion, '*:key/*'),
     /** Any resource of this type in this Region, in any account, because a shared subnet belongs to another account. */
-    anyInEc2: (type: string) => arn('ec2', here, `*:${type}/*`),
+    anyInEc2: (type: string) => arn('ec2', localRegion, `*:${type}/*`),
     policy: (pathAndName: string) => arn('iam', '', `${account}:policy/${pathAndName}`),
     zone: (id: string) => arn('route53', '', `:hostedzone/${id}`),
   };
@@ -100,4 +100,4 @@ export const arns = ({ config, region: here }: RegionContext) => {
 
 /** Whether any datastore in this Region has `announcePrimary` enabled. */
 export const isAnnouncing = (context: RegionContext): boolean =>
-  datastoresAt(context).some(([, { announcePrimary }]) => announcePrimary);
+  datastoresInRegion(context).some(([, { announcePrimary }]) => announcePrimary);

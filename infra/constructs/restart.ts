@@ -3,37 +3,38 @@ import { Match, Rule } from 'aws-cdk-lib/aws-events';
 import { LambdaFunction } from 'aws-cdk-lib/aws-events-targets';
 import { ScheduleTargetInput } from 'aws-cdk-lib/aws-scheduler';
 import { Construct } from 'constructs';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { hostMembers, names } from '../../functions/contract/names.ts';
-import { servicesIn } from '../../functions/contract/protected-caches.ts';
+import { listServicesInRegion } from '../../functions/contract/protected-caches.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import type { Paging } from './alarms/parts.ts';
-import { pageIfUnwatched } from './alarms/unwatched.ts';
-import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
-import type { Granted } from './grants/vocabulary.ts';
+import { addUnwatchedAlarm } from './alarms/unwatched.ts';
+import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
+import type { GrantProps } from './grants/all-grants.ts';
 import { arns, type RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
-export const hasRestart = ({ config, region }: RegionContext): boolean => servicesIn(config, region).length > 0;
+export const hasRestart = ({ config, region }: RegionContext): boolean =>
+  listServicesInRegion(config, region).length > 0;
 
 /** Restarts this Region's ECS services when an endpoint changes. One function handles all datastores and caches. */
 export class Restart extends Construct {
   /** Invokes `Restart` every minute. */
   readonly schedule: Construct;
 
-  constructor(scope: Construct, id: string, { context, allow, page }: Granted & Pick<Paging, 'page'>) {
+  constructor(scope: Construct, id: string, { context, allow, page }: GrantProps & Pick<Paging, 'page'>) {
     super(scope, id);
     const { config } = context;
     const restart = new TaskFunction(this, 'Restart', {
       config,
-      functionName: namesIn(config).restart,
+      functionName: deploymentNames(config).restart,
       description: 'Restarts the listed ECS services when an endpoint changes, and pages if a rollout is stuck.',
       memorySize: 256,
       // A pass may spend half a minute collecting changes between two rounds of calls.
       timeout: Duration.seconds(120),
-      ...onlyNow,
+      ...withoutRetries,
       ...untraced,
-      may: [allow.readHosts, allow.restartServices, allow.noteRestarts, allow.pagePeople],
+      may: [allow.readHosts, allow.restartServices, allow.noteRestarts, allow.publishPages],
     });
     // CloudFormation generates a new role name each time it creates the function.
     if (restart.role) restart.addEnvironment(variables.installation, restart.role.roleName);
@@ -56,9 +57,9 @@ export class Restart extends Construct {
         resources: Match.prefix(arns(context).parameter(names.anyParameter.slice(0, -1))),
         detail: { name: hostMembers.flatMap((member) => Match.suffix(`/${member}`)) },
       },
-      targets: [new LambdaFunction(restart, onlyNow)],
+      targets: [new LambdaFunction(restart, withoutRetries)],
     });
-    pageIfUnwatched(this, {
+    addUnwatchedAlarm(this, {
       watch: restart,
       trouble: 'services-unwatched',
       page,

@@ -18,10 +18,10 @@ export class SharedRole extends Role {
   }
 
   /** Two functions can have the same grant for different resources, and IAM rejects a policy with duplicate Sids. */
-  private takeSid(wanted: string): string {
+  private takeSid(preferred: string): string {
     let index = 0;
-    while (this.sids.has(partSid(wanted, index))) index += 1;
-    const sid = partSid(wanted, index);
+    while (this.sids.has(partSid(preferred, index))) index += 1;
+    const sid = partSid(preferred, index);
     this.sids.add(sid);
     return sid;
   }

@@ -6,10 +6,10 @@ import { logLifetime } from './platform.ts';
 import { privilegeClasses } from './privilege-classes.ts';
 import { SharedRole } from './shared-role.ts';
 
-const inVpc = ['TouchCache', 'FenceCache'];
+const vpcFunctions = ['TouchCache', 'FenceCache'];
 
 /** These functions log every minute and would drown out a run's log lines. */
-const periodic = ['Probe', 'Reconcile', 'WatchCaches', 'MeasureBackups', 'Restart'];
+const periodicFunctions = ['Probe', 'Reconcile', 'WatchCaches', 'MeasureBackups', 'Restart'];
 
 const id = 'Shared';
 
@@ -35,14 +35,17 @@ export class Shared extends Construct {
   roleOf(scope: Construct, name: string): Role | undefined {
     const assumedBy = new ServicePrincipal('lambda.amazonaws.com');
     // The ID is not tied to one cache, because removing that cache would replace the role for all of them.
-    if (inVpc.includes(name)) {
+    if (vpcFunctions.includes(name)) {
       const description = 'The functions that run in the cache VPCs.';
       return this.role('Vpc', () => new SharedRole(this, 'VpcRole', { assumedBy, description }));
     }
-    const found = privilegeClasses.find(({ functions }) => functions.includes(name));
-    if (!found) return undefined;
-    const roleId = `${found.functions[0]}Role`;
-    return this.role(roleId, () => new SharedRole(scope, roleId, { assumedBy, description: found.description }));
+    const privilegeClass = privilegeClasses.find(({ functions }) => functions.includes(name));
+    if (!privilegeClass) return undefined;
+    const roleId = `${privilegeClass.functions[0]}Role`;
+    return this.role(
+      roleId,
+      () => new SharedRole(scope, roleId, { assumedBy, description: privilegeClass.description }),
+    );
   }
 
   /** Returns the role with this key, creating it on the first call. */
@@ -53,7 +56,7 @@ export class Shared extends Construct {
   }
 
   logOf(name: string): LogGroup {
-    const logId = inVpc.includes(name) ? 'VpcLog' : periodic.includes(name) ? 'ChecksLog' : 'RunsLog';
+    const logId = vpcFunctions.includes(name) ? 'VpcLog' : periodicFunctions.includes(name) ? 'ChecksLog' : 'RunsLog';
     const log = this.logs.get(logId) ?? new LogGroup(this, logId, logLifetime(this.config));
     this.logs.set(logId, log);
     return log;

@@ -1,7 +1,7 @@
 import type { Construct } from 'constructs';
-import { assessOutage, type Granted } from './grants/vocabulary.ts';
+import { assessOutage, type GrantProps } from './grants/all-grants.ts';
 import { isAnnouncing } from './region-context.ts';
-import { type TaskFunction, tasksIn } from './task-function.ts';
+import { createTaskFactory, type TaskFunction } from './task-function.ts';
 
 /**
  * Creates one function per Task state of the workflow, keyed by state name, with its permissions.
@@ -10,11 +10,11 @@ import { type TaskFunction, tasksIn } from './task-function.ts';
  */
 export const taskFunctions = (
   scope: Construct,
-  { context, allow }: Granted,
+  { context, allow }: GrantProps,
 ): Readonly<Record<string, TaskFunction>> => {
-  const closing = [allow.pagePeople, allow.emitEvents, allow.noteInJournal];
-  const task = tasksIn(scope, context);
-  const smallTask = tasksIn(scope, { config: context.config, isSmall: true });
+  const closingGrants = [allow.publishPages, allow.emitEvents, allow.noteInJournal];
+  const task = createTaskFactory(scope, context);
+  const smallTask = createTaskFactory(scope, { config: context.config, isSmall: true });
 
   // Created first, because it creates the role for its privilege class.
   const assessHealth = task('AssessHealth', [
@@ -32,13 +32,13 @@ export const taskFunctions = (
   return {
     OpenIncident: smallTask('OpenIncident', [allow.readJournal, allow.changeJournal, allow.describeRuns]),
     AssessHealth: assessHealth,
-    RequestApproval: smallTask('RequestApproval', [allow.readJournal, allow.changeJournal, allow.pagePeople]),
+    RequestApproval: smallTask('RequestApproval', [allow.readJournal, allow.changeJournal, allow.publishPages]),
     /**
      * Only `PromoteRegion` (after an outage) and `SwitchOver` (planned) have permission to change the primary Region.
      */
     PromoteRegion: task(
       'PromoteRegion',
-      [...assessOutage(allow), allow.changeJournal, allow.promoteThisRegion, allow.pagePeople],
+      [...assessOutage(allow), allow.changeJournal, allow.promoteThisRegion, allow.publishPages],
       55,
     ),
     SwitchOver: task(
@@ -58,7 +58,7 @@ export const taskFunctions = (
       ],
       20,
     ),
-    RequestSeparation: smallTask('RequestSeparation', [allow.readJournal, allow.changeJournal, allow.pagePeople]),
+    RequestSeparation: smallTask('RequestSeparation', [allow.readJournal, allow.changeJournal, allow.publishPages]),
     /**
      * The only function with permission to remove a cluster from its Global Datastore, and only if the datastore's
      * policy allows it.
@@ -89,7 +89,12 @@ export const taskFunctions = (
       allow.fenceCaches,
       allow.useCredentials,
     ]),
-    CloseIncident: smallTask('CloseIncident', [...closing, allow.readJournal, allow.changeJournal, allow.nudgeHere]),
-    AskForHelp: smallTask('AskForHelp', [...closing, allow.readJournal, allow.changeJournal]),
+    CloseIncident: smallTask('CloseIncident', [
+      ...closingGrants,
+      allow.readJournal,
+      allow.changeJournal,
+      allow.nudgeHere,
+    ]),
+    AskForHelp: smallTask('AskForHelp', [...closingGrants, allow.readJournal, allow.changeJournal]),
   };
 };

@@ -6,7 +6,7 @@ import type { Construct, IConstruct } from 'constructs';
 /** The Sid prefix of each deployment's statement. */
 export const alarmsSid = 'AlarmsPage';
 
-interface Addition {
+interface TopicStatement {
   readonly topic: ITopic;
   readonly account: string;
   readonly statement: PolicyStatement;
@@ -18,7 +18,7 @@ interface Addition {
  * wins. The app may define its own policy after this construct, in which case the statement is moved there during
  * synthesis.
  */
-export const addToTopicPolicy = (scope: Construct, { topic, account, statement }: Addition): void => {
+export const addToTopicPolicy = (scope: Construct, { topic, account, statement }: TopicStatement): void => {
   const hadPolicy = topic.node.tryFindChild('Policy') !== undefined;
   topic.addToResourcePolicy(statement);
   atSynthesis(scope, () => {
@@ -42,11 +42,11 @@ const hasOnlyOurStatements = ({ document }: TopicPolicy): boolean =>
   document.toJSON().Statement.every(({ Sid }: { readonly Sid?: string }) => Sid?.startsWith(alarmsSid));
 
 /** Runs an action once, after the app has defined all of its constructs. */
-const atSynthesis = (scope: Construct, act: () => void): void => {
+const atSynthesis = (scope: Construct, action: () => void): void => {
   let isDone = false;
   Aspects.of(scope).add({
     visit: () => {
-      if (!isDone) act();
+      if (!isDone) action();
       isDone = true;
     },
   });
@@ -55,9 +55,9 @@ const atSynthesis = (scope: Construct, act: () => void): void => {
 /** Whether the construct is a policy for the topic other than the one that the CDK manages inside the topic. */
 const isSeparatePolicy = (construct: IConstruct, topic: ITopic): boolean =>
   !construct.node.scopes.includes(topic) &&
-  topicsOf(construct).some((arn) => identityOf(arn) === identityOf(topic.topicArn));
+  getPolicyTopics(construct).some((arn) => resolveIdentity(arn) === resolveIdentity(topic.topicArn));
 
-const topicsOf = (construct: IConstruct): readonly unknown[] => {
+const getPolicyTopics = (construct: IConstruct): readonly unknown[] => {
   if (construct instanceof CfnTopicPolicy) return [construct.topics].flat();
   return construct instanceof CfnTopicInlinePolicy ? [construct.topicArn] : [];
 };
@@ -66,7 +66,7 @@ const topicsOf = (construct: IConstruct): readonly unknown[] => {
  * Returns the resource that an ARN refers to, or otherwise the ARN itself. Different tokens can refer to the same
  * resource.
  */
-const identityOf = (arn: unknown): unknown => {
+const resolveIdentity = (arn: unknown): unknown => {
   const token = Tokenization.reverse(arn, { failConcat: false });
   return token && Reference.isReference(token) ? token.target : arn;
 };

@@ -4,7 +4,7 @@ import type { IKey } from 'aws-cdk-lib/aws-kms';
 import { type ITopic, Topic } from 'aws-cdk-lib/aws-sns';
 import { EmailSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
 import type { Construct } from 'constructs';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { RegionContext } from './region-context.ts';
 import { arns } from './region-context.ts';
 import { addToTopicPolicy, alarmsSid } from './topic-policy.ts';
@@ -48,18 +48,18 @@ export const pagingTopics = (scope: Construct, context: RegionContext, given: To
     throw new Error(
       `${scope.node.path}: expected different topics as topic, pagerTopic and chatTopic, because each receives pages in a different format`,
     );
-  const topicAs = (prop: keyof TopicProps, id: string): ITopic =>
-    topicOf(scope, { context, prop, id, given: given[prop] });
-  const plain = topicAs('topic', 'Paging');
+  const topicFor = (prop: keyof TopicProps, id: string): ITopic =>
+    getOrCreateTopic(scope, { context, prop, id, given: given[prop] });
+  const plain = topicFor('topic', 'Paging');
   for (const address of new Set(pageTo)) plain.addSubscription(new EmailSubscription(address));
   return {
     plain,
-    pager: pager || given.pagerTopic ? topicAs('pagerTopic', 'Pager') : undefined,
-    chat: chat || given.chatTopic ? topicAs('chatTopic', 'Chat') : undefined,
+    pager: pager || given.pagerTopic ? topicFor('pagerTopic', 'Pager') : undefined,
+    chat: chat || given.chatTopic ? topicFor('chatTopic', 'Chat') : undefined,
   };
 };
 
-interface Wanted {
+interface TopicOptions {
   readonly context: RegionContext;
   readonly prop: keyof TopicProps;
   readonly id: string;
@@ -70,12 +70,12 @@ interface Wanted {
  * Returns the provided topic or creates a new one. Its policy must allow this product's alarms to publish. With
  * `enforceSSL` alone, the policy would contain only a Deny, and CloudWatch could not publish.
  */
-const topicOf = (scope: Construct, { context, prop, id, given }: Wanted): ITopic => {
+const getOrCreateTopic = (scope: Construct, { context, prop, id, given }: TopicOptions): ITopic => {
   const { account, name } = context.config;
-  const unfit = given && whyUnfit(given, context);
-  if (unfit) throw new Error(`${scope.node.path}: ${prop}: ${unfit}`);
+  const problem = given && findTopicProblem(given, context);
+  if (problem) throw new Error(`${scope.node.path}: ${prop}: ${problem}`);
 
-  const own = namesIn(context.config);
+  const own = deploymentNames(context.config);
   const topic = given ?? new Topic(scope, id, { topicName: own[prop], enforceSSL: true });
   const { alarm } = arns(context);
   const statement = new PolicyStatement({
@@ -92,12 +92,12 @@ const topicOf = (scope: Construct, { context, prop, id, given }: Wanted): ITopic
   });
   if (given) addToTopicPolicy(scope, { topic, account, statement });
   else topic.addToResourcePolicy(statement);
-  if (topic.masterKey) letAlarmsUse(scope, topic.masterKey);
+  if (topic.masterKey) grantKeyToAlarms(scope, topic.masterKey);
   return topic;
 };
 
 /** Explains why pages could not be delivered through this topic, if there is a reason. */
-const whyUnfit = ({ env, fifo }: ITopic, { region }: RegionContext): string | undefined => {
+const findTopicProblem = ({ env, fifo }: ITopic, { region }: RegionContext): string | undefined => {
   if (!Token.isUnresolved(env.region) && env.region !== region)
     return `expected a topic in ${region}, because a Region must be able to page while the others are down; got one in ${env.region}`;
   return fifo
@@ -109,7 +109,7 @@ const whyUnfit = ({ env, fifo }: ITopic, { region }: RegionContext): string | un
  * Publishing to an encrypted topic requires access to its key, and only the key policy can grant that to CloudWatch.
  * https://repost.aws/knowledge-center/cloudwatch-configure-alarm-sns
  */
-const letAlarmsUse = (scope: Construct, key: IKey): void => {
+const grantKeyToAlarms = (scope: Construct, key: IKey): void => {
   const actions = ['kms:GenerateDataKey*', 'kms:Decrypt'];
   const statement = new PolicyStatement({ principals: [cloudWatch], actions, resources: ['*'] });
   if (key.addToResourcePolicy(statement).statementAdded) return;

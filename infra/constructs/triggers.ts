@@ -5,15 +5,15 @@ import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { DatastoreAlarms } from './alarms/datastore.ts';
 import type { Paging } from './alarms/parts.ts';
-import type { Granted } from './grants/vocabulary.ts';
-import { arns, datastoresAt } from './region-context.ts';
+import type { GrantProps } from './grants/all-grants.ts';
+import { arns, datastoresInRegion } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /** Each datastore's alarms, and the `ReceiveAlarm` function that they invoke to start the workflow. */
 export class Triggers extends Construct {
   readonly receiveAlarm: TaskFunction;
 
-  constructor(scope: Construct, id: string, { context, allow, page }: Granted & Pick<Paging, 'page'>) {
+  constructor(scope: Construct, id: string, { context, allow, page }: GrantProps & Pick<Paging, 'page'>) {
     super(scope, id);
     this.receiveAlarm = new TaskFunction(this, 'ReceiveAlarm', {
       config: context.config,
@@ -35,7 +35,7 @@ export class Triggers extends Construct {
       sourceAccount: context.config.account,
       sourceArn: arns(context).alarm(names.primaryDownAlarm('*')),
     });
-    for (const [name, datastore] of datastoresAt(context))
+    for (const [name, datastore] of datastoresInRegion(context))
       new DatastoreAlarms(this, `Alarms-${name}`, { name, datastore, config: context.config, page, receive });
   }
 }

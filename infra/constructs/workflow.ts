@@ -5,7 +5,7 @@ import { LogGroup } from 'aws-cdk-lib/aws-logs';
 import { DefinitionBody, LogLevel, StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { gdf, print } from '../../functions/contract/advice.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
@@ -13,7 +13,7 @@ import { root } from './files.ts';
 import type { Grant } from './grants/grant.ts';
 import { logLifetime } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns, subjectsAt } from './region-context.ts';
+import { arns, subjectsInRegion } from './region-context.ts';
 import type { TaskFunction } from './task-function.ts';
 
 export interface WorkflowProps {
@@ -33,10 +33,10 @@ export interface WorkflowProps {
 export class Workflow extends Construct {
   readonly stateMachine: StateMachine;
 
-  constructor(scope: Construct, id: string, { context, name, tasks: tasksIn, page }: WorkflowProps) {
+  constructor(scope: Construct, id: string, { context, name, tasks: createTasks, page }: WorkflowProps) {
     super(scope, id);
-    const tasks = Object.entries(tasksIn(this));
-    const stateMachineName = namesIn(context.config).machine(name);
+    const tasks = Object.entries(createTasks(this));
+    const stateMachineName = deploymentNames(context.config).machine(name);
 
     const role = new Role(this, 'Role', {
       assumedBy: new ServicePrincipal('states.amazonaws.com', {
@@ -59,7 +59,7 @@ export class Workflow extends Construct {
     this.stateMachine = new StateMachine(this, 'StateMachine', {
       stateMachineName,
       // The definition is inlined so that it appears in templates and diffs.
-      definitionBody: DefinitionBody.fromString(definitionOf(name, context)),
+      definitionBody: DefinitionBody.fromString(readDefinition(name, context)),
       definitionSubstitutions: {
         ...(page && { Topic: page.environment?.[variables.topicArn] ?? '' }),
         ...Object.fromEntries(tasks.map(([state, task]) => [state, task.functionArn])),
@@ -88,12 +88,12 @@ export class Workflow extends Construct {
  */
 const maxSubjectsIndented = 20;
 
-const definitionOf = (name: string, context: RegionContext): string => {
-  const written = readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8');
+const readDefinition = (name: string, context: RegionContext): string => {
+  const source = readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8');
   // cfn-lint reports an error for an ARN that has a placeholder for its partition.
-  const definition = written
+  const definition = source
     .replace(/\$\{Partition\}/g, arns(context).partition)
     .replace(/\$\{GdfStatus\}/g, print(context.config, gdf('status')));
-  if (subjectsAt(context).length <= maxSubjectsIndented) return definition;
+  if (subjectsInRegion(context).length <= maxSubjectsIndented) return definition;
   return JSON.stringify(JSON.parse(definition), (key, value) => (key === 'Comment' ? undefined : value));
 };

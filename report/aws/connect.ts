@@ -19,7 +19,9 @@ export interface ReportedDatastore {
 }
 
 /** The datastore in one of its Regions. */
-export type Place = Pick<ReportedDatastore, 'connect' | 'deployment' | 'datastore'> & { readonly region: Region };
+export type DatastoreRegion = Pick<ReportedDatastore, 'connect' | 'deployment' | 'datastore'> & {
+  readonly region: Region;
+};
 
 export interface Window {
   readonly from: number;

@@ -9,11 +9,11 @@ import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { dayMs } from '../../functions/shared/time.ts';
 import type { AlarmChange, Metric } from '../source.ts';
-import type { Place, Window } from './connect.ts';
+import type { DatastoreRegion, Window } from './connect.ts';
 
 /** Reads the state changes of the alarm that starts a failover, oldest first. */
 export const readAlarms = async (
-  { connect, region, datastore }: Place,
+  { connect, region, datastore }: DatastoreRegion,
   { from, to }: Window,
 ): Promise<readonly AlarmChange[]> => {
   const client = connect(CloudWatchClient, region);
@@ -35,7 +35,7 @@ export const readAlarms = async (
   return changes.sort((a, b) => a.at - b.at);
 };
 
-interface Wanted {
+interface MetricQuery {
   /** The published endpoints of the clusters. */
   readonly hosts: readonly string[];
   readonly window: Window;
@@ -46,10 +46,10 @@ interface Wanted {
  * Reads the writes to the primary nodes and the maximum replication lag. Only replication groups have these metrics.
  */
 export const readMetrics = async (
-  { connect, region }: Place,
-  { hosts, window, now }: Wanted,
+  { connect, region }: DatastoreRegion,
+  { hosts, window, now }: MetricQuery,
 ): Promise<readonly Metric[]> => {
-  const nodes = await nodesBehind(connect(ElastiCacheClient, region), hosts);
+  const nodes = await findNodesByHost(connect(ElastiCacheClient, region), hosts);
   if (nodes.length === 0) return [];
   const client = connect(CloudWatchClient, region);
   const period = periodFor(now - window.from);
@@ -69,8 +69,8 @@ export const readMetrics = async (
   // Older data has longer periods.
   const perMinute = (values: readonly number[]): number => values.reduce((sum, each) => sum + each, 0) / (period / 60);
   return [
-    { name: 'SetTypeCmds', region, points: joined(onPrimaries(writes, roles), perMinute) },
-    { name: 'GlobalDatastoreReplicationLag', region, points: joined(lags, (values) => Math.max(...values)) },
+    { name: 'SetTypeCmds', region, points: aggregateByTime(filterPrimaryWrites(writes, roles), perMinute) },
+    { name: 'GlobalDatastoreReplicationLag', region, points: aggregateByTime(lags, (values) => Math.max(...values)) },
   ];
 };
 
@@ -85,7 +85,7 @@ interface Sample {
  * is 1 or 0 and reflects the role at that time. DescribeReplicationGroups reports only the current role, and none in
  * cluster mode.
  */
-const onPrimaries = (writes: readonly Sample[], roles: readonly Sample[]): readonly Sample[] => {
+const filterPrimaryWrites = (writes: readonly Sample[], roles: readonly Sample[]): readonly Sample[] => {
   const keyOf = ({ node, at }: Sample): string => `${node} ${at}`;
   const isPrimary = new Map(roles.map((role) => [keyOf(role), role.value > 0]));
   return writes
@@ -94,9 +94,9 @@ const onPrimaries = (writes: readonly Sample[], roles: readonly Sample[]): reado
 };
 
 /** Aggregates the samples into one value per timestamp, oldest first. */
-const joined = (samples: readonly Sample[], join: (values: readonly number[]) => number): Metric['points'] =>
+const aggregateByTime = (samples: readonly Sample[], join: (values: readonly number[]) => number): Metric['points'] =>
   [...Map.groupBy(samples, ({ at }) => at)]
-    .map(([at, own]) => ({ at, value: join(own.map(({ value }) => value)) }))
+    .map(([at, group]) => ({ at, value: join(group.map(({ value }) => value)) }))
     .sort((a, b) => a.at - b.at);
 
 /**
@@ -108,14 +108,14 @@ const periodFor = (ageMs: number): number => {
   return ageMs < 63 * dayMs ? 300 : 3600;
 };
 
-const nodesBehind = async (client: ElastiCacheClient, hosts: readonly string[]): Promise<readonly string[]> => {
+const findNodesByHost = async (client: ElastiCacheClient, hosts: readonly string[]): Promise<readonly string[]> => {
   const groups: ReplicationGroup[] = [];
   for await (const { ReplicationGroups = [] } of paginateDescribeReplicationGroups({ client }, {}))
-    groups.push(...ReplicationGroups.filter((group) => hosts.some((host) => endpointsOf(group).includes(host))));
+    groups.push(...ReplicationGroups.filter((group) => hosts.some((host) => listEndpoints(group).includes(host))));
   return groups.flatMap(({ MemberClusters = [] }) => MemberClusters);
 };
 
-const endpointsOf = ({ ConfigurationEndpoint, NodeGroups = [] }: ReplicationGroup): (string | undefined)[] => [
+const listEndpoints = ({ ConfigurationEndpoint, NodeGroups = [] }: ReplicationGroup): (string | undefined)[] => [
   ConfigurationEndpoint?.Address,
   ...NodeGroups.map(({ PrimaryEndpoint }) => PrimaryEndpoint?.Address),
 ];

@@ -9,29 +9,29 @@ import {
   paginateListStateMachines,
   SFNClient,
 } from '@aws-sdk/client-sfn';
-import { unless } from '../../functions/aws/given.ts';
-import { type Deployment, namesIn, workflowOf } from '../../functions/contract/deployment.ts';
+import { ignoreError } from '../../functions/aws/responses.ts';
+import { type Deployment, deploymentNames, getWorkflowName } from '../../functions/contract/deployment.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { RunRecord, Step } from '../source.ts';
-import type { Place, Window } from './connect.ts';
+import type { DatastoreRegion, Window } from './connect.ts';
 
 /**
  * Reads the execution with this name or ARN from any workflow in the Region. Undefined if Step Functions has deleted
  * it, which happens after 90 days.
  */
 export const readExecution = async (
-  { connect, deployment }: Pick<Place, 'connect' | 'deployment'>,
+  { connect, deployment }: Pick<DatastoreRegion, 'connect' | 'deployment'>,
   { region, run }: { readonly region: Region; readonly run: string },
 ): Promise<RunRecord | undefined> => {
   const client = connect(SFNClient, region);
-  const arns = run.startsWith('arn:') ? [run] : await arnsOf(client, { deployment, run });
+  const arns = run.startsWith('arn:') ? [run] : await listCandidateArns(client, { deployment, run });
   for (const arn of arns) {
-    const described = await unless(
+    const described = await ignoreError(
       'ExecutionDoesNotExist',
       client.send(new DescribeExecutionCommand({ executionArn: arn })),
     );
-    if (described) return recordOf(described, await stepsOf(client, arn), await lastStateOf(client, arn));
+    if (described) return toRunRecord(described, await readSteps(client, arn), await readLastState(client, arn));
   }
   return undefined;
 };
@@ -39,7 +39,7 @@ export const readExecution = async (
 /** The workflows that a run may belong to, in the order in which they are tried. */
 const workflows = ['failover', 'game-day', 'restore'];
 
-const arnsOf = async (
+const listCandidateArns = async (
   client: SFNClient,
   { deployment, run }: { readonly deployment: Deployment; readonly run: string },
 ): Promise<readonly string[]> => {
@@ -47,19 +47,19 @@ const arnsOf = async (
   for await (const { stateMachines = [] } of paginateListStateMachines({ client }, {}))
     for (const { name = '', stateMachineArn = '' } of stateMachines) machines.set(name, stateMachineArn);
   return workflows.flatMap((name) => {
-    const arn = machines.get(namesIn(deployment).machine(name));
+    const arn = machines.get(deploymentNames(deployment).machine(name));
     return arn === undefined ? [] : [`${arn.replace(':stateMachine:', ':execution:')}:${run}`];
   });
 };
 
-const recordOf = (described: DescribeExecutionOutput, steps: readonly Step[], state: unknown): RunRecord => {
+const toRunRecord = (described: DescribeExecutionOutput, steps: readonly Step[], state: unknown): RunRecord => {
   const { executionArn: arn = '', name = '', status = 'unknown', startDate, stopDate, output } = described;
   const [, , , region = '', , , machine = ''] = arn.split(':');
   const { error, cause } = described;
   return {
     name,
     region,
-    workflow: workflowOf(machine),
+    workflow: getWorkflowName(machine),
     arn,
     status,
     steps,
@@ -72,18 +72,18 @@ const recordOf = (described: DescribeExecutionOutput, steps: readonly Step[], st
 };
 
 /** Reads the events without their data, because an execution can have up to 25,000 of them. */
-const stepsOf = async (client: SFNClient, executionArn: string): Promise<readonly Step[]> => {
+const readSteps = async (client: SFNClient, executionArn: string): Promise<readonly Step[]> => {
   const events: HistoryEvent[] = [];
   const input = { executionArn, includeExecutionData: false, maxResults: 1000 };
   for await (const page of paginateGetExecutionHistory({ client }, input)) events.push(...(page.events ?? []));
-  return stepsIn(events);
+  return extractSteps(events);
 };
 
 /**
  * Pairs each state-entered event with the next state-exited event for the same state. A state whose error was caught
  * also has an exit event, and the preceding event in its branch is the failure. Pure.
  */
-export const stepsIn = (events: readonly HistoryEvent[]): readonly Step[] => {
+export const extractSteps = (events: readonly HistoryEvent[]): readonly Step[] => {
   const byId = new Map(events.map((event) => [event.id, event]));
   const steps: Step[] = [];
   for (const event of events) {
@@ -91,27 +91,27 @@ export const stepsIn = (events: readonly HistoryEvent[]): readonly Step[] => {
     const at = timestamp?.getTime() ?? 0;
     if (entered?.name !== undefined) steps.push({ name: entered.name, from: at });
     const open = exited && steps.findLast(({ name, to }) => name === exited.name && to === undefined);
-    if (open) Object.assign(open, { to: at, error: errorIn(byId.get(previousEventId)) });
+    if (open) Object.assign(open, { to: at, error: extractError(byId.get(previousEventId)) });
   }
   return steps;
 };
 
 /** Step Functions uses a different field for each kind of failure, such as `lambdaFunctionTimedOutEventDetails`. */
-const errorIn = (event: HistoryEvent | undefined): Step['error'] => {
+const extractError = (event: HistoryEvent | undefined): Step['error'] => {
   const [, details] = Object.entries(event ?? {}).find(([name]) => /(Failed|TimedOut)EventDetails$/.test(name)) ?? [];
   return details && { Error: details.error ?? event?.type, Cause: details.cause };
 };
 
 /** Reads the input of the last state, which contains everything that the run had learned by the end. */
-export const lastStateOf = async (client: SFNClient, executionArn: string): Promise<unknown> => {
+export const readLastState = async (client: SFNClient, executionArn: string): Promise<unknown> => {
   const command = new GetExecutionHistoryCommand({ executionArn, reverseOrder: true, maxResults: 100 });
   const { events = [] } = await client.send(command);
   return parseJson(events.find(({ stateEnteredEventDetails: entered }) => entered)?.stateEnteredEventDetails?.input);
 };
 
 /** Lists the runs that have no journal record, because they are still running or were stopped. */
-export const unnotedRunsIn = async (
-  { connect, datastore, region }: Place,
+export const listUnrecordedRuns = async (
+  { connect, datastore, region }: DatastoreRegion,
   { stateMachineArn, window }: { readonly stateMachineArn: string; readonly window: Window },
 ): Promise<readonly string[]> => {
   const client = connect(SFNClient, region);

@@ -1,9 +1,9 @@
 import { DynamoDBClient, paginateQuery } from '@aws-sdk/client-dynamodb';
 import { GetFunctionConfigurationCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { fromItem } from '../../functions/aws/items.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { variables } from '../../functions/contract/settings.ts';
-import type { Place } from './connect.ts';
+import type { DatastoreRegion } from './connect.ts';
 
 /** The journal's record of a run, kept for reports. `Journal.note` writes it. */
 export interface Note {
@@ -19,17 +19,22 @@ export interface Note {
  * Parses an item name of the form `note#<execution>`, `note#game-day <execution>` or `note#restore <execution>`. Other
  * notes have a space elsewhere in their names, so they do not match.
  */
-const runIn = (item: unknown): Pick<Note, 'run' | 'workflow'> | undefined => {
+const parseItemName = (item: unknown): Pick<Note, 'run' | 'workflow'> | undefined => {
   const [, workflow, run] = /^note#(?:(game-day|restore) )?(\S+)$/.exec(String(item)) ?? [];
   if (run === undefined) return undefined;
   return { run, workflow: workflow === 'game-day' || workflow === 'restore' ? workflow : 'failover' };
 };
 
 /** Reads all run records for a datastore from a Region's journal, in no particular order. */
-export const readNotes = async ({ connect, deployment, region, datastore }: Place): Promise<readonly Note[]> => {
+export const readNotes = async ({
+  connect,
+  deployment,
+  region,
+  datastore,
+}: DatastoreRegion): Promise<readonly Note[]> => {
   const client = connect(DynamoDBClient, region);
   const query = {
-    TableName: await journalOf({ connect, deployment, region }),
+    TableName: await readJournalTableName({ connect, deployment, region }),
     KeyConditionExpression: '#datastore = :datastore',
     ExpressionAttributeNames: { '#datastore': 'datastore' },
     ExpressionAttributeValues: { ':datastore': { S: datastore } },
@@ -37,7 +42,7 @@ export const readNotes = async ({ connect, deployment, region, datastore }: Plac
   const notes: Note[] = [];
   for await (const { Items = [] } of paginateQuery({ client }, query))
     for (const { item, text, expiresAt } of Items.map(fromItem)) {
-      const run = runIn(item);
+      const run = parseItemName(item);
       if (!run || typeof text !== 'string') continue;
       notes.push({ ...run, text, expiresAt: typeof expiresAt === 'number' ? expiresAt : undefined });
     }
@@ -45,11 +50,17 @@ export const readNotes = async ({ connect, deployment, region, datastore }: Plac
 };
 
 /** Reads the journal's table name, which CloudFormation generates, from the environment of `Reconcile`. */
-export const journalOf = async ({ connect, deployment, region }: Omit<Place, 'datastore'>): Promise<string> => {
-  const command = new GetFunctionConfigurationCommand({ FunctionName: namesIn(deployment).reconcile });
+export const readJournalTableName = async ({
+  connect,
+  deployment,
+  region,
+}: Omit<DatastoreRegion, 'datastore'>): Promise<string> => {
+  const command = new GetFunctionConfigurationCommand({ FunctionName: deploymentNames(deployment).reconcile });
   const { Environment } = await connect(LambdaClient, region).send(command);
   const name = Environment?.Variables?.[variables.journalTable];
   if (name === undefined)
-    throw new Error(`${namesIn(deployment).reconcile} in ${region} does not specify a journal table: redeploy it`);
+    throw new Error(
+      `${deploymentNames(deployment).reconcile} in ${region} does not specify a journal table: redeploy it`,
+    );
   return name;
 };

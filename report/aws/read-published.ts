@@ -1,10 +1,14 @@
 import { paginateGetParameterHistory, SSMClient } from '@aws-sdk/client-ssm';
 import { names } from '../../functions/contract/names.ts';
 import type { PublishedVersion } from '../source.ts';
-import type { Place } from './connect.ts';
+import type { DatastoreRegion } from './connect.ts';
 
 /** Reads all versions of a Region's endpoint parameter, oldest first. Parameter Store keeps the last 100. */
-export const readPublished = async ({ connect, region, datastore }: Place): Promise<readonly PublishedVersion[]> => {
+export const readPublished = async ({
+  connect,
+  region,
+  datastore,
+}: DatastoreRegion): Promise<readonly PublishedVersion[]> => {
   const client = connect(SSMClient, region);
   const versions: PublishedVersion[] = [];
   const query = { Name: names.endpointParameter(datastore), MaxResults: 50 };

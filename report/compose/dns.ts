@@ -1,8 +1,8 @@
 import { parseCause } from '../../functions/contract/error-code.ts';
 import { isHostOf } from '../../functions/state/published-parameter.ts';
 import type { Wait } from '../contract.ts';
-import { isoOf, lengthOf, timeOf } from '../format.ts';
-import type { Known } from './known.ts';
+import { formatClockTime, formatElapsed, toIsoString } from '../format.ts';
+import type { RunFacts } from './run-facts.ts';
 
 /**
  * Describes when DNS clients could follow a cutover. A run knows when it updated the DNS record or raised the takeover
@@ -10,13 +10,13 @@ import type { Known } from './known.ts';
  * could not make.
  */
 export const dnsLines = (
-  known: Known,
+  facts: RunFacts,
   { waits: [wait], dnsTarget }: { readonly waits: readonly Wait[]; readonly dnsTarget?: string | undefined },
 ): readonly string[] => {
-  const { publication, record } = known;
+  const { publication, record } = facts;
   const change = publication?.[1];
   if (!change) return [];
-  const when = whenOf(record.steps.findLast(({ name }) => name === 'UpdateDns')?.to, wait);
+  const when = formatWhen(record.steps.findLast(({ name }) => name === 'UpdateDns')?.to, wait);
   // In a drill, a DNS client has measured its own downtime.
   const ifUnmeasured = (text: string): readonly string[] => (wait?.by === 'clients' ? [] : [text]);
   if (!('failed' in change))
@@ -30,17 +30,17 @@ export const dnsLines = (
       `The run could not update the DNS record. Instead, it raised the takeover flag${when}, which points the dns.takeover name to the new primary.`,
       ...ifUnmeasured('Clients that use that name then had to wait for the Route 53 health check and the TTL.'),
     ];
-  return hasRecordFollowed(known, dnsTarget)
+  return isDnsRecordUpdated(facts, dnsTarget)
     ? [`The run could not update the DNS record. The record was updated later and now points to ${record.region}.`]
     : ['The run could not update the DNS record. DNS clients still had the old address when the run ended.'];
 };
 
 /** Whether the DNS record now points to the endpoint that the run published. */
-export const hasRecordFollowed = ({ publication }: Known, dnsTarget: string | undefined): boolean =>
+export const isDnsRecordUpdated = ({ publication }: RunFacts, dnsTarget: string | undefined): boolean =>
   publication !== undefined && 'record' in publication[0] && isHostOf(publication[0].record, dnsTarget);
 
 /** A journal record has no steps, and therefore no timestamp. */
-const whenOf = (at: number | undefined, wait: Wait | undefined): string => {
+const formatWhen = (at: number | undefined, wait: Wait | undefined): string => {
   if (at === undefined) return '';
-  return wait ? ` after ${lengthOf(at - Date.parse(wait.from))}` : ` at ${timeOf(isoOf(at))}`;
+  return wait ? ` after ${formatElapsed(at - Date.parse(wait.from))}` : ` at ${formatClockTime(toIsoString(at))}`;
 };

@@ -1,11 +1,11 @@
 import { parseCause } from '../../functions/contract/error-code.ts';
-import { sentenceOf } from '../../functions/shared/sentence.ts';
+import { toSentence } from '../../functions/shared/sentence.ts';
 import type { TimelineEvent } from '../contract.ts';
-import { whyFailed } from '../failure.ts';
-import { isoOf } from '../format.ts';
+import { describeRunError } from '../failure.ts';
+import { toIsoString } from '../format.ts';
 import type { RunRecord, Step } from '../source.ts';
-import { gameDayOf, knownOf } from './known.ts';
-import { restoreOf } from './restore.ts';
+import { parseRestoreRun } from './restore.ts';
+import { extractRunFacts, parseGameDayRun } from './run-facts.ts';
 
 /** The description of a phase when it succeeds and when it fails. */
 interface Phase {
@@ -17,7 +17,7 @@ interface Phase {
 const work = (does: string, fails: string): Phase => ({ does, fails, kind: 'work' });
 
 const assessing = work('assesses the evidence', 'does not finish its assessment');
-const asking: Phase = { does: 'waits for approval', fails: 'does not receive approval', kind: 'people' };
+const awaitingApproval: Phase = { does: 'waits for approval', fails: 'does not receive approval', kind: 'people' };
 const calling = work('checks again, then calls ElastiCache', 'does not complete its call to ElastiCache');
 const stopping = work('checks again', 'stops before it calls ElastiCache');
 const promoting = work(
@@ -30,20 +30,23 @@ const paging: Phase = { does: 'pages the on-call engineer', fails: 'cannot page 
 const loading = work('waits for the cluster to load the backup', 'cannot restore the backup to a cluster');
 const creating = work('waits until the cluster is available', 'cannot create a cluster');
 const warming = work('warms up the cache', 'does not finish the warm-up');
-const trying = work('tests the alarm', 'does not receive its test alarm');
+const testingAlarm = work('tests the alarm', 'does not receive its test alarm');
 const pausing = work('pauses writes until a failover moves the primary', 'cannot confirm a lossless failover');
-const away = work('moves the primary to the other Region', 'does not finish moving the primary');
-const rolling = work('waits for the ECS services', 'cannot confirm that the ECS services picked up the new endpoint');
+const movingAway = work('moves the primary to the other Region', 'does not finish moving the primary');
+const awaitingServices = work(
+  'waits for the ECS services',
+  'cannot confirm that the ECS services picked up the new endpoint',
+);
 const soaking = work('monitors the primary in the other Region', 'stops monitoring the primary early');
-const home = work('fails back to the home Region', 'does not finish the failback');
+const failingBack = work('fails back to the home Region', 'does not finish the failback');
 
 /** The phase for each workflow state. Choice states are omitted because they take no time. */
 export const phases: Readonly<Record<string, Phase>> = {
   OpenIncident: assessing,
   AssessHealth: assessing,
   WaitForEvidence: assessing,
-  RequestApproval: asking,
-  RequestSeparation: { ...asking, does: 'waits for approval of a separation' },
+  RequestApproval: awaitingApproval,
+  RequestSeparation: { ...awaitingApproval, does: 'waits for approval of a separation' },
   PromoteRegion: calling,
   SwitchOver: work('pauses writes until all have been replicated, then calls ElastiCache', calling.fails),
   SeparateRegion: work('calls ElastiCache to separate this Region', calling.fails),
@@ -69,18 +72,18 @@ export const phases: Readonly<Record<string, Phase>> = {
   CloseRestore: closing,
   Untold: paging,
   OpenGameDay: work('checks whether it can start', 'cannot check whether it can start'),
-  TryAlarmPath: trying,
-  WaitForAlarm: trying,
+  TryAlarmPath: testingAlarm,
+  WaitForAlarm: testingAlarm,
   HoldOutage: pausing,
   WaitForFailover: pausing,
-  MoveAway: away,
-  WaitForAway: away,
-  AwaitServices: rolling,
-  WaitForServices: rolling,
+  MoveAway: movingAway,
+  WaitForAway: movingAway,
+  AwaitServices: awaitingServices,
+  WaitForServices: awaitingServices,
   WatchSoak: soaking,
   WaitForSoak: soaking,
-  MoveHome: home,
-  WaitForHome: home,
+  MoveHome: failingBack,
+  WaitForHome: failingBack,
   JudgeGameDay: closing,
 };
 
@@ -92,45 +95,47 @@ interface Row {
 }
 
 /** Lists a run's phases. Consecutive states of the same phase are merged, and phases that did nothing are omitted. */
-export const phasesOf = (record: RunRecord, name: string): readonly TimelineEvent[] => {
-  const replaced = replacementsIn(record);
+export const listPhaseEvents = (record: RunRecord, name: string): readonly TimelineEvent[] => {
+  const overrides = findPhaseOverrides(record);
   const rows: Row[] = [];
   for (const step of record.steps) {
-    const phase = step.name in replaced ? replaced[step.name] : phases[step.name];
+    const phase = step.name in overrides ? overrides[step.name] : phases[step.name];
     if (!phase) continue;
     const open = rows.at(-1)?.phase === phase ? rows.pop() : undefined;
     rows.push({ phase, from: open?.from ?? step.from, last: step });
   }
-  const unmet = unmetIn(record);
+  const unmet = findUnmetGoals(record);
   return rows.map(({ phase, from, last }) => {
     // A run that was stopped has no exit event for its last state.
     const to = last.to ?? record.endedAt;
-    const failure = failureOf(last, record) ?? unmet.get(phase);
+    const failure = describeStepFailure(last, record) ?? unmet.get(phase);
     return {
-      at: isoOf(from),
-      ...(to !== undefined && { until: isoOf(to) }),
+      at: toIsoString(from),
+      ...(to !== undefined && { until: toIsoString(to) }),
       ...(failure === undefined
         ? { what: `${name} ${phase.does}`, kind: phase.kind }
-        : { what: `${name} ${phase.fails}`, detail: sentenceOf(failure), kind: 'trouble', isFailed: true }),
+        : { what: `${name} ${phase.fails}`, detail: toSentence(failure), kind: 'trouble', isFailed: true }),
     };
   });
 };
 
-const failureOf = ({ name, to, error }: Step, { endedAt, failure }: RunRecord): string | undefined => {
+const describeStepFailure = ({ name, to, error }: Step, { endedAt, failure }: RunRecord): string | undefined => {
   if (to === undefined && endedAt !== undefined)
-    return failure ? whyFailed({ Error: failure.error, Cause: failure.cause }) : 'the run ended during this step';
+    return failure
+      ? describeRunError({ Error: failure.error, Cause: failure.cause })
+      : 'the run ended during this step';
   if (!error) return undefined;
   if (name.startsWith('Request') && error.Error === 'States.Timeout') return 'nobody responded in time';
   if (error.Error === 'ApprovalDeclined') return 'the request was declined';
   if (parseCause(error).code === 'FlagRaised') return 'it raised the takeover flag instead';
-  return whyFailed(error);
+  return describeRunError(error);
 };
 
 /** Overrides for states that did less than usual in this run. Undefined means that the state did nothing. */
-const replacementsIn = (record: RunRecord): Readonly<Record<string, Phase | undefined>> => {
-  const { run, promotion, publication, outcome } = knownOf(record);
+const findPhaseOverrides = (record: RunRecord): Readonly<Record<string, Phase | undefined>> => {
+  const { run, promotion, publication, outcome } = extractRunFacts(record);
   const dns = publication && 'outcome' in publication[1] ? publication[1].outcome : undefined;
-  const { state, report } = restoreOf(record);
+  const { state, report } = parseRestoreRun(record);
   const isEmpty = report ? report.backup === undefined : state !== undefined && !state.restore.manifest;
   return {
     ...(run?.fence === false && { SwitchOver: calling }),
@@ -150,20 +155,21 @@ const replacementsIn = (record: RunRecord): Readonly<Record<string, Phase | unde
 };
 
 /** Finds the phases that ended without an error but did not reach their goal, with the reason. */
-const unmetIn = (record: RunRecord): ReadonlyMap<Phase | undefined, string | undefined> => {
-  const { check, separation, branches } = knownOf(record);
+const findUnmetGoals = (record: RunRecord): ReadonlyMap<Phase | undefined, string | undefined> => {
+  const { check, separation, branches } = extractRunFacts(record);
   const roles = branches?.[2];
-  const { alarm, movedAway, soak, movedHome } = gameDayOf(record).state ?? {};
-  const { cluster, published } = restoreOf(record).state ?? {};
-  const unmoved = (move: typeof movedAway) => (move?.isMoved === false ? (move.detail ?? 'see the runs') : undefined);
+  const { alarm, movedAway, soak, movedHome } = parseGameDayRun(record).state ?? {};
+  const { cluster, published } = parseRestoreRun(record).state ?? {};
+  const moveFailure = (move: typeof movedAway) =>
+    move?.isMoved === false ? (move.detail ?? 'see the runs') : undefined;
   return new Map([
     [promoting, check?.lastResort && !separation ? check.detail : undefined],
     [confirming, roles?.isAhead && roles.rolesShownAt === undefined ? 'it stopped waiting for them' : undefined],
-    [trying, alarm?.isOver && alarm.passedMs === undefined ? 'the alarm did not arrive in time' : undefined],
-    [away, unmoved(movedAway)],
-    [pausing, unmoved(movedAway)],
+    [testingAlarm, alarm?.isOver && alarm.passedMs === undefined ? 'the alarm did not arrive in time' : undefined],
+    [movingAway, moveFailure(movedAway)],
+    [pausing, moveFailure(movedAway)],
     [soaking, soak?.alarm],
-    [home, unmoved(movedHome)],
+    [failingBack, moveFailure(movedHome)],
     [loading, cluster?.hasYielded ? cluster.detail : undefined],
     [phases.PublishCache, published?.held],
   ]);

@@ -1,39 +1,41 @@
 import type { Plot, Point } from '../contract.ts';
-import { isoOf } from '../format.ts';
-import type { Metric, Observed, RunRecord, Source } from '../source.ts';
-import { type Known, knownOf } from './known.ts';
+import { toIsoString } from '../format.ts';
+import type { DrillObservations, Metric, RunRecord, Source } from '../source.ts';
+import { extractRunFacts, type RunFacts } from './run-facts.ts';
 
 /** Builds the plots for which there is data. */
-export const plotsOf = (source: Source): readonly Plot[] => {
+export const buildPlots = (source: Source): readonly Plot[] => {
   const { observed, metrics } = source;
   return [
-    ...(observed ? writesSeen(observed) : plotOf(metrics, 'SetTypeCmds', executedWrites(source.run))),
-    ...heartbeatAge(observed, knownOf(source.run)),
-    ...plotOf(metrics, 'GlobalDatastoreReplicationLag', lag),
+    ...(observed
+      ? acceptedWritesPlot(observed)
+      : buildMetricPlot(metrics, 'SetTypeCmds', writeCommandsPlot(source.run))),
+    ...heartbeatAgePlot(observed, extractRunFacts(source.run)),
+    ...buildMetricPlot(metrics, 'GlobalDatastoreReplicationLag', lagPlot),
   ];
 };
 
 /** AWS does not document whether a secondary cluster has a node whose `IsMaster` is 1. */
-const executedWrites = ({ workflow }: RunRecord): Omit<Plot, 'series'> => ({
+const writeCommandsPlot = ({ workflow }: RunRecord): Omit<Plot, 'series'> => ({
   title: 'Write commands',
   about: `On the primary nodes, from CloudWatch.${workflow === 'restore' ? '' : ' A secondary may also count the writes that it replicates.'}`,
   unit: 'commands per minute',
   shape: 'steps',
 });
 
-const lag: Omit<Plot, 'series'> = {
+const lagPlot: Omit<Plot, 'series'> = {
   title: 'Replication lag',
   about: 'How far the secondary is behind the primary, from CloudWatch.',
   unit: 'seconds',
   shape: 'line',
 };
 
-const plotOf = (metrics: readonly Metric[], name: string, plot: Omit<Plot, 'series'>): readonly Plot[] => {
+const buildMetricPlot = (metrics: readonly Metric[], name: string, plot: Omit<Plot, 'series'>): readonly Plot[] => {
   const series = metrics
     .filter((metric) => metric.name === name && metric.points.length > 0)
     .map(({ region, points }) => ({
       name: region,
-      points: points.map(({ at, value }) => ({ at: isoOf(at), value })),
+      points: points.map(({ at, value }) => ({ at: toIsoString(at), value })),
     }));
   return series.length === 0 ? [] : [{ ...plot, series }];
 };
@@ -41,16 +43,16 @@ const plotOf = (metrics: readonly Metric[], name: string, plot: Omit<Plot, 'seri
 const second = 1000;
 
 /** Plots the acknowledged writes of the drill's clients per second, by Region. */
-const writesSeen = ({ clients }: Observed): readonly Plot[] => {
+const acceptedWritesPlot = ({ clients }: DrillObservations): readonly Plot[] => {
   const writes = clients.flatMap((client) => client.writes);
   if (writes.length === 0) return [];
   const times = writes.map(({ at }) => Math.floor(at / second));
   const [first, last] = [Math.min(...times), Math.max(...times)];
-  const series = [...Map.groupBy(writes, ({ region }) => region)].map(([name, own]) => {
-    const perSecond = Map.groupBy(own, ({ at }) => Math.floor(at / second));
+  const series = [...Map.groupBy(writes, ({ region }) => region)].map(([name, regionWrites]) => {
+    const perSecond = Map.groupBy(regionWrites, ({ at }) => Math.floor(at / second));
     const points = Array.from({ length: last - first + 1 }, (_, index): Point => {
       const at = first + index;
-      return { at: isoOf(at * second), value: perSecond.get(at)?.length ?? 0 };
+      return { at: toIsoString(at * second), value: perSecond.get(at)?.length ?? 0 };
     });
     return { name, points };
   });
@@ -59,16 +61,19 @@ const writesSeen = ({ clients }: Observed): readonly Plot[] => {
 };
 
 /** Plots the age of the latest replicated heartbeat. It grows by one second per second until the last check. */
-const heartbeatAge = (observed: Observed | undefined, { assessment, record }: Known): readonly Plot[] => {
+const heartbeatAgePlot = (
+  observed: DrillObservations | undefined,
+  { assessment, record }: RunFacts,
+): readonly Plot[] => {
   const { dataArriving, target, readAt = 0 } = assessment?.evidence ?? {};
   const writtenAt = dataArriving?.verdict === 'stopped' ? target?.recoveryPoint : undefined;
   const points = observed
-    ? observed.heartbeats.map(({ at, ageMs }) => ({ at: isoOf(at), value: ageMs / second }))
+    ? observed.heartbeats.map(({ at, ageMs }) => ({ at: toIsoString(at), value: ageMs / second }))
     : writtenAt === undefined
       ? []
       : [
-          { at: isoOf(writtenAt), value: 0 },
-          { at: isoOf(readAt), value: (readAt - writtenAt) / second },
+          { at: toIsoString(writtenAt), value: 0 },
+          { at: toIsoString(readAt), value: (readAt - writtenAt) / second },
         ];
   if (points.length < 2) return [];
   const about = `The age of the latest data replicated to ${record.region}. It grows while replication is stopped.`;

@@ -5,83 +5,86 @@ import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { sameEpoch } from '../../functions/shared/epoch.ts';
 import type { Endpoint, Publication, TimelineEvent } from '../contract.ts';
-import { whyFailed } from '../failure.ts';
-import { isoOf } from '../format.ts';
+import { describeRunError } from '../failure.ts';
+import { toIsoString } from '../format.ts';
 import type { PublishedVersion, Source } from '../source.ts';
-import { hasRecordFollowed } from './dns.ts';
-import { type Known, knownOf, ownRuns } from './known.ts';
-import { restoreOf } from './restore.ts';
+import { isDnsRecordUpdated } from './dns.ts';
+import { parseRestoreRun } from './restore.ts';
+import { extractRunFacts, listCoveredRuns, type RunFacts } from './run-facts.ts';
 
 /** Lists the endpoint that each Region had published before the run, and the one that the run published. */
-export const publicationsIn = (source: Source): readonly Publication[] =>
+export const listPublications = (source: Source): readonly Publication[] =>
   Object.entries(source.published).flatMap(([region, versions]) => {
     // Nothing is known about a Region that did not respond. The report lists it as unread.
     if (versions.length === 0) return [];
     const before = versions.findLast(({ at }) => at < source.run.startedAt);
-    const after = madeBy(source, versions).at(-1);
+    const after = findVersionsPublishedByRuns(source, versions).at(-1);
     return {
       what: names.endpointParameter(source.datastore),
       where: region,
-      ...(after && { at: isoOf(after.at) }),
-      ...(before && { before: endpointIn(before) }),
-      ...(after && { after: endpointIn(after) }),
+      ...(after && { at: toIsoString(after.at) }),
+      ...(before && { before: toEndpoint(before) }),
+      ...(after && { after: toEndpoint(after) }),
     };
   });
 
 /** Builds timeline events for the parameter changes that the run caused. */
-export const publishingIn = (source: Source): readonly TimelineEvent[] =>
+export const listPublicationEvents = (source: Source): readonly TimelineEvent[] =>
   Object.entries(source.published).flatMap(([region, versions]) =>
-    madeBy(source, versions).map((version) => ({
-      at: isoOf(version.at),
-      what: `The parameter in ${region} points to ${parameterIn(version)?.primaryRegion}`,
+    findVersionsPublishedByRuns(source, versions).map((version) => ({
+      at: toIsoString(version.at),
+      what: `The parameter in ${region} points to ${parseVersion(version)?.primaryRegion}`,
       kind: 'change' as const,
     })),
   );
 
 /** Finds the first version of each epoch that the runs published. It may be another Region's copy. */
-const madeBy = (source: Source, versions: readonly PublishedVersion[]): readonly PublishedVersion[] => {
-  const epochs = ownRuns(source).flatMap((run) => epochOf(knownOf(run)) ?? []);
+const findVersionsPublishedByRuns = (
+  source: Source,
+  versions: readonly PublishedVersion[],
+): readonly PublishedVersion[] => {
+  const epochs = listCoveredRuns(source).flatMap((run) => getPublishedEpoch(extractRunFacts(run)) ?? []);
   const since = versions.filter(({ at }) => at >= source.run.startedAt);
-  return epochs.flatMap((epoch) => since.find((version) => sameEpoch(parameterIn(version)?.epoch, epoch)) ?? []);
+  return epochs.flatMap((epoch) => since.find((version) => sameEpoch(parseVersion(version)?.epoch, epoch)) ?? []);
 };
 
 /** Returns the epoch that a run published, in a comparable form. */
-const epochOf = ({ outcome, publication, record }: Known): Epoch | undefined => {
+const getPublishedEpoch = ({ outcome, publication, record }: RunFacts): Epoch | undefined => {
   if (outcome?.outcome === 'held' || outcome?.outcome === 'planned') return undefined;
   const [parameters] = publication ?? [];
-  const restored = restoreOf(record).state?.published?.record;
+  const restored = parseRestoreRun(record).state?.published?.record;
   return (parameters && 'record' in parameters ? parameters.record : restored)?.epoch ?? outcome?.epoch;
 };
 
-const parameterIn = ({ value }: PublishedVersion) => PublishedEndpoint.safeParse(parseJson(value)).data;
+const parseVersion = ({ value }: PublishedVersion) => PublishedEndpoint.safeParse(parseJson(value)).data;
 
-const endpointIn = (version: PublishedVersion): Endpoint => {
-  const parameter = parameterIn(version);
+const toEndpoint = (version: PublishedVersion): Endpoint => {
+  const parameter = parseVersion(version);
   if (!parameter) return { endpoint: version.value };
   const { primaryRegion, primary, configuration, port, epoch } = parameter;
   return { endpoint: `${configuration ?? primary}:${port}`, about: `${primaryRegion}, epoch ${epoch.counter}` };
 };
 
 /** Returns the DNS record change as reported by the run. No API exposes its time afterwards. */
-export const recordChangeOf = (known: Known, dnsTarget: string | undefined): Publication | undefined => {
-  const [parameters, dns] = known.publication ?? [];
+export const getDnsRecordChange = (facts: RunFacts, dnsTarget: string | undefined): Publication | undefined => {
+  const [parameters, dns] = facts.publication ?? [];
   if (!dns || ('outcome' in dns && dns.outcome === 'not-configured')) return undefined;
-  const where = { what: 'DNS record', where: 'Route 53' };
-  if (dnsTarget && hasRecordFollowed(known, dnsTarget))
-    return { ...where, after: { endpoint: dnsTarget, about: 'changed after this run' } };
+  const location = { what: 'DNS record', where: 'Route 53' };
+  if (dnsTarget && isDnsRecordUpdated(facts, dnsTarget))
+    return { ...location, after: { endpoint: dnsTarget, about: 'changed after this run' } };
   if ('failed' in dns)
-    return { ...where, after: { endpoint: 'not changed by this run', about: whyFailed(dns.failed) } };
+    return { ...location, after: { endpoint: 'not changed by this run', about: describeRunError(dns.failed) } };
   const record = parameters && 'record' in parameters ? parameters.record : undefined;
-  const at = known.record.steps.findLast(({ name }) => name === 'UpdateDns')?.to;
+  const at = facts.record.steps.findLast(({ name }) => name === 'UpdateDns')?.to;
   return {
-    ...where,
-    ...(at !== undefined && { at: isoOf(at) }),
+    ...location,
+    ...(at !== undefined && { at: toIsoString(at) }),
     ...(record && { after: { endpoint: `${record.configuration ?? record.primary}` } }),
   };
 };
 
 /** Returns the takeover flag, if the run raised it instead of updating the DNS record. */
-export const flagOf = ({ publication, record }: Known): Publication | undefined => {
+export const getTakeoverFlagChange = ({ publication, record }: RunFacts): Publication | undefined => {
   const [parameters, dns] = publication ?? [];
   if (!dns || !('failed' in dns) || parseCause(dns.failed).code !== 'FlagRaised') return undefined;
   const at = record.steps.findLast(({ name }) => name === 'UpdateDns')?.to;
@@ -89,7 +92,7 @@ export const flagOf = ({ publication, record }: Known): Publication | undefined 
   return {
     what: 'Name of dns.takeover',
     where: 'Route 53, by a flag in S3',
-    ...(at !== undefined && { at: isoOf(at) }),
+    ...(at !== undefined && { at: toIsoString(at) }),
     after: {
       endpoint: published?.configuration ?? published?.primary ?? 'the takeover Region',
       about: 'the flag was raised',

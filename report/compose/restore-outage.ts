@@ -1,23 +1,23 @@
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import type { InUse, RestoreReport } from '../../functions/contract/restore.ts';
-import { targetOf } from '../../functions/state/published-parameter.ts';
+import type { ClusterInUse, RestoreReport } from '../../functions/contract/restore.ts';
+import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { Figure, Report, Stage, TimelineEvent, Wait } from '../contract.ts';
-import { isoOf, lengthOf, timeOf } from '../format.ts';
+import { formatClockTime, formatElapsed, toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
-import { restoreOf } from './restore.ts';
-import { restartedAtOf } from './services.ts';
-import { timeWithoutWrites, whoWaited } from './waits.ts';
+import { parseRestoreRun } from './restore.ts';
+import { getLastRestartTime } from './services.ts';
+import { affectedClients, timeWithoutWrites } from './waits.ts';
 
 /** The time of the first failed health check before a restore. Undefined if the run's Region had not recorded one. */
-export const downSinceOf = (run: RunRecord): number | undefined => {
-  const since = restoreOf(run).state?.restore.downSince;
+export const getRestoreOutageStart = (run: RunRecord): number | undefined => {
+  const since = parseRestoreRun(run).state?.restore.downSince;
   return since === undefined ? undefined : Date.parse(since);
 };
 
 /** Adds the period in which clients could not write to a restore report, as far as it is known. Pure. */
 export const withOutage = (report: Report, source: Source): Report => {
-  const { sentences = [], figures = [], happenings = [], ...parts } = partsOf(source);
+  const { sentences = [], figures = [], happenings = [], ...parts } = buildOutageParts(source);
   return {
     ...report,
     ...parts,
@@ -29,14 +29,14 @@ export const withOutage = (report: Report, source: Source): Report => {
 
 type Parts = Partial<Pick<Report, 'figures' | 'happenings' | 'waits' | 'stages'> & { sentences: string[] }>;
 
-const partsOf = (source: Source): Parts => {
-  const { state, report } = restoreOf(source.run);
+const buildOutageParts = (source: Source): Parts => {
+  const { state, report } = parseRestoreRun(source.run);
   const { inUse, isBesideRun } = report ?? state?.restore ?? {};
   if (state?.restore.test || state?.restore.dryRun || report?.asked?.test || report?.outcome === 'planned') return {};
   const isDown = inUse !== undefined && ['dead', 'refusing', 'unseen'].includes(inUse.condition);
   // A drill knows when it cut off the Region.
-  const since = source.observed?.origin.at ?? downSinceOf(source.run);
-  const cause = isDown ? [causeLine(inUse, downSinceOf(source.run))] : [];
+  const since = source.observed?.origin.at ?? getRestoreOutageStart(source.run);
+  const cause = isDown ? [causeLine(inUse, getRestoreOutageStart(source.run))] : [];
   if (report?.outcome !== 'restored' && report?.outcome !== 'published')
     return { sentences: cause.map((line) => `${line} This run does not show when the outage ended.`) };
   if (report.outcome === 'published' && inUse?.condition === 'served')
@@ -46,25 +46,25 @@ const partsOf = (source: Source): Parts => {
   const outage: Outage = {
     from: since ?? source.run.startedAt,
     isStartKnown: since !== undefined,
-    servedAt: servedAtOf(report, source),
+    servedAt: findWritableTime(report, source),
     // The DNS update is the only step that a restore can leave incomplete.
     isDnsLate: report.degraded.length > 0,
-    restartedAt: restartedAtOf(source, inUse.condition === 'unseen' ? inUse.region : undefined),
+    restartedAt: getLastRestartTime(source, inUse.condition === 'unseen' ? inUse.region : undefined),
   };
   return {
     sentences: [
-      [...lengthLines(outage), ...(outage.isStartKnown && !source.observed ? [beforeCheck] : [])].join(' '),
+      [...durationLines(outage), ...(outage.isStartKnown && !source.observed ? [measurementCaveat] : [])].join(' '),
       ...cause,
     ],
-    figures: [figureOf(outage)],
-    happenings: waitsOf(outage).map((wait) => eventOf(wait, outage, source)),
+    figures: [buildFigure(outage)],
+    happenings: listWaits(outage).map((wait) => toEvent(wait, outage, source)),
     // Programs interpret these as the whole outage, so they are omitted if its start is unknown.
-    ...(outage.isStartKnown && { waits: waitsOf(outage), stages: stagesOf(outage, source.run) }),
+    ...(outage.isStartKnown && { waits: listWaits(outage), stages: listStages(outage, source.run) }),
   };
 };
 
 /** The checks run once a minute, and a check that gets no response can take another minute. */
-const beforeCheck =
+const measurementCaveat =
   'This is measured from the first failed health check. The outage may have begun up to two minutes earlier.';
 
 interface Outage {
@@ -74,33 +74,33 @@ interface Outage {
   /** The time at which the published endpoint accepted writes. */
   readonly servedAt: number;
   readonly isDnsLate: boolean;
-  readonly restartedAt: ReturnType<typeof restartedAtOf>;
+  readonly restartedAt: ReturnType<typeof getLastRestartTime>;
 }
 
-const causeLine = ({ region, condition }: InUse, since: number | undefined): string => {
-  const when = since === undefined ? 'when the run began' : `from ${timeOf(isoOf(since))}`;
+const causeLine = ({ region, condition }: ClusterInUse, since: number | undefined): string => {
+  const when = since === undefined ? 'when the run began' : `from ${formatClockTime(toIsoString(since))}`;
   return condition === 'unseen'
     ? `The cache in ${region} was unreachable ${when}. If that was a network partition, clients there may have kept writing.`
     : `The cache in ${region} did not accept writes ${when}.`;
 };
 
-const servedAtOf = ({ endpoint, closedAt }: RestoreReport, { run, published }: Source): number => {
-  const endOf = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
+const findWritableTime = ({ endpoint, closedAt }: RestoreReport, { run, published }: Source): number => {
+  const stepEnd = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
   const before = published[run.region]?.findLast(({ at }) => at < run.startedAt);
   const parameter = PublishedEndpoint.safeParse(parseJson(before?.value)).data;
   // A cluster that reuses its predecessor's host name gets clients immediately, even during the warm-up.
-  const isSameHost = parameter !== undefined && targetOf(parameter) === endpoint;
-  return (isSameHost ? endOf('CheckCluster') : undefined) ?? endOf('PublishCache') ?? Date.parse(closedAt);
+  const isSameHost = parameter !== undefined && getTargetHost(parameter) === endpoint;
+  return (isSameHost ? stepEnd('CheckCluster') : undefined) ?? stepEnd('PublishCache') ?? Date.parse(closedAt);
 };
 
 /** The end of the outage for the ECS services, if it is known and is later than for other clients. */
-const laterEndOf = ({ servedAt, restartedAt }: Outage): number | undefined =>
+const getServicesRecoveryTime = ({ servedAt, restartedAt }: Outage): number | undefined =>
   typeof restartedAt === 'number' && restartedAt > servedAt ? restartedAt : undefined;
 
-const lengthLines = (outage: Outage): readonly string[] => {
+const durationLines = (outage: Outage): readonly string[] => {
   const { from, isStartKnown, servedAt, isDnsLate } = outage;
-  const end = laterEndOf(outage);
-  const until = (at: number): string => `for ${isStartKnown ? 'about' : 'at least'} ${lengthOf(at - from)}`;
+  const end = getServicesRecoveryTime(outage);
+  const until = (at: number): string => `for ${isStartKnown ? 'about' : 'at least'} ${formatElapsed(at - from)}`;
   const services = end === undefined ? '' : `, and the ECS services ${until(end)}`;
   return [
     `Clients could not write ${until(servedAt)}${services}.`,
@@ -111,46 +111,49 @@ const lengthLines = (outage: Outage): readonly string[] => {
   ];
 };
 
-const figureOf = (outage: Outage): Figure => {
+const buildFigure = (outage: Outage): Figure => {
   const { from, isStartKnown, servedAt, restartedAt } = outage;
-  const until = (at: number): string => `${isStartKnown ? '' : 'at least '}${lengthOf(at - from)}`;
-  const [name, note, end] = [timeWithoutWrites, 'until the cache accepted writes', laterEndOf(outage)];
+  const until = (at: number): string => `${isStartKnown ? '' : 'at least '}${formatElapsed(at - from)}`;
+  const [name, note, end] = [timeWithoutWrites, 'until the cache accepted writes', getServicesRecoveryTime(outage)];
   if (end !== undefined) {
     const besides = { value: until(servedAt), note };
     return { name, value: until(end), note: 'until the ECS services had restarted', besides };
   }
-  const without = restartedAt === 'not known' ? ', excluding the ECS service restarts' : '';
-  return { name, value: until(servedAt), note: `${note}${without}` };
+  const exclusion = restartedAt === 'not known' ? ', excluding the ECS service restarts' : '';
+  return { name, value: until(servedAt), note: `${note}${exclusion}` };
 };
 
-const waitsOf = (outage: Outage): Wait[] =>
-  Object.entries({ [whoWaited(outage.isDnsLate)]: outage.servedAt, 'The ECS services': laterEndOf(outage) }).flatMap(
-    ([who, end]) => (end === undefined ? [] : { who, by: 'run', from: isoOf(outage.from), until: isoOf(end) }),
+const listWaits = (outage: Outage): Wait[] =>
+  Object.entries({
+    [affectedClients(outage.isDnsLate)]: outage.servedAt,
+    'The ECS services': getServicesRecoveryTime(outage),
+  }).flatMap(([who, end]) =>
+    end === undefined ? [] : { who, by: 'run', from: toIsoString(outage.from), until: toIsoString(end) },
   );
 
-const eventOf = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observed }: Source): TimelineEvent => {
+const toEvent = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observed }: Source): TimelineEvent => {
   const detail = isStartKnown ? 'It may have begun up to two minutes earlier.' : 'It began before the run.';
   return { at: from, until, what: `${who} cannot write`, kind: 'trouble', ...(!observed && { detail }) };
 };
 
 /** Each stage lasts until the next one begins, so the stages add up to the longest wait. */
-const stagesOf = (outage: Outage, run: RunRecord): Stage[] => {
+const listStages = (outage: Outage, run: RunRecord): Stage[] => {
   const { from, servedAt } = outage;
-  const startOf = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;
-  const hasWarmUp = restoreOf(run).state?.restore.warmUp !== undefined;
-  const ofRun = [
+  const stepStart = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;
+  const hasWarmUp = parseRestoreRun(run).state?.restore.warmUp !== undefined;
+  const runStages = [
     { what: 'Until the restore was started', kind: 'people', at: from },
     // A journal record has no steps.
     { what: run.steps.length > 0 ? 'Planning the restore' : 'Restoring the cache', kind: 'work', at: run.startedAt },
-    { what: 'AWS creating the cluster', kind: 'change', at: startOf('CreateCluster') },
-    { what: 'Warming up the cache', kind: 'work', at: hasWarmUp ? startOf('WarmUp') : undefined },
-    { what: 'Directing clients to the cluster', kind: 'work', at: startOf('PublishCache') },
+    { what: 'AWS creating the cluster', kind: 'change', at: stepStart('CreateCluster') },
+    { what: 'Warming up the cache', kind: 'work', at: hasWarmUp ? stepStart('WarmUp') : undefined },
+    { what: 'Directing clients to the cluster', kind: 'work', at: stepStart('PublishCache') },
   ] as const;
   const starts = [
-    ...ofRun.flatMap(({ at, ...stage }) => (at !== undefined && at < servedAt ? { ...stage, at } : [])),
+    ...runStages.flatMap(({ at, ...stage }) => (at !== undefined && at < servedAt ? { ...stage, at } : [])),
     { what: 'Restarting the ECS services', kind: 'work', at: servedAt } as const,
   ];
-  const end = laterEndOf(outage) ?? servedAt;
+  const end = getServicesRecoveryTime(outage) ?? servedAt;
   return starts
     .map(({ at, ...stage }, index) => ({ ...stage, ms: (starts[index + 1]?.at ?? end) - at }))
     .filter(({ ms }) => ms > 0);

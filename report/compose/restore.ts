@@ -1,18 +1,18 @@
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
-import type { Measured } from '../../functions/contract/restore-checks.ts';
-import { sentenceOf } from '../../functions/shared/sentence.ts';
+import type { TestMeasurements } from '../../functions/contract/restore-checks.ts';
+import { toSentence } from '../../functions/shared/sentence.ts';
 import type { Loss, Report } from '../contract.ts';
-import { whyFailed } from '../failure.ts';
-import { dateTimeOf, lengthOf, numberOf } from '../format.ts';
+import { describeRunError } from '../failure.ts';
+import { formatDateAndTime, formatElapsed, formatNumber } from '../format.ts';
 import type { RunRecord } from '../source.ts';
-import { starter } from './people.ts';
-import { unendedVerdict } from './unended.ts';
+import { describeStarter } from './people.ts';
+import { unfinishedRunVerdict } from './unfinished.ts';
 
 /** Parses the state and report of a restore, which may still be running. */
-export const restoreOf = ({ state, output }: RunRecord) => ({
-  state: knownParts(RestoreState, state),
-  report: knownParts(RestoreReport, output),
+export const parseRestoreRun = ({ state, output }: RunRecord) => ({
+  state: parseKnownParts(RestoreState, state),
+  report: parseKnownParts(RestoreReport, output),
 });
 
 const headlines: Readonly<Record<RestoreReport['outcome'], (report: RestoreReport) => string>> = {
@@ -39,12 +39,12 @@ type Parts = Pick<Report, 'verdict' | 'figures' | 'loss' | 'people'>;
 
 /** Builds the report sections that differ for a restore. */
 export const restoreParts = (record: RunRecord): Parts => {
-  const { state, report } = restoreOf(record);
+  const { state, report } = parseRestoreRun(record);
   const { requestedBy, reason, test } = state?.restore ?? {};
   const subject = test || report?.asked?.test ? 'restore test' : 'restore';
-  const people = state ? [starter({ requestedBy, reason }, subject)] : [];
+  const people = state ? [describeStarter({ requestedBy, reason }, subject)] : [];
   if (!report) {
-    const verdict = unendedVerdict(record, { subject: `The ${subject}`, error: state?.error });
+    const verdict = unfinishedRunVerdict(record, { subject: `The ${subject}`, error: state?.error });
     return { verdict, figures: [], loss: { verdict: 'nothing-moved' }, people };
   }
   const isDone = report.outcome === 'restored';
@@ -54,15 +54,15 @@ export const restoreParts = (record: RunRecord): Parts => {
       headline: headlines[report.outcome](report),
       sentences: [
         ...(['held', 'planned', 'yielded', 'failed'].includes(report.outcome)
-          ? [sentenceOf(state?.error ? whyFailed(state.error) : report.reason)]
+          ? [toSentence(state?.error ? describeRunError(state.error) : report.reason)]
           : []),
-        ...(report.measured ? [whatWasTested(report)] : []),
+        ...(report.measured ? [describeTest(report)] : []),
         // The first notes state the age of the data and its consequences.
-        ...report.notes.map(sentenceOf),
-        ...report.degraded.map((text) => sentenceOf(`Unresolved when the run ended: ${text}`)),
+        ...report.notes.map(toSentence),
+        ...report.degraded.map((text) => toSentence(`Unresolved when the run ended: ${text}`)),
       ],
     },
-    figures: isDone || report.measured ? figuresOf(report) : [],
+    figures: isDone || report.measured ? buildFigures(report) : [],
     loss: isDone
       ? { verdict: 'since-backup', ...(report.dataFrom && { recoveryPoint: report.dataFrom }) }
       : { verdict: 'nothing-moved' },
@@ -70,32 +70,32 @@ export const restoreParts = (record: RunRecord): Parts => {
   };
 };
 
-const whatWasTested = ({ replicationGroupId: id, nodeType }: RestoreReport): string =>
+const describeTest = ({ replicationGroupId: id, nodeType }: RestoreReport): string =>
   `The test used the same workflow and permissions as a real restore. It created the cluster ${id}${nodeType ? ` (${nodeType})` : ''}, counted its keys, and wrote to every shard. Clients were not moved.`;
 
-const figuresOf = (report: RestoreReport): Report['figures'] => {
+const buildFigures = (report: RestoreReport): Report['figures'] => {
   const { measured, keys } = report;
   return [
-    ...(measured ? measuredFigures(measured) : timesOf(report)),
-    ...(keys === undefined ? [] : [{ name: 'Keys', value: numberOf(keys), note: 'in the restored cluster' }]),
+    ...(measured ? measuredFigures(measured) : timingFigures(report)),
+    ...(keys === undefined ? [] : [{ name: 'Keys', value: formatNumber(keys), note: 'in the restored cluster' }]),
   ];
 };
 
-const measuredFigures = ({ rtoSeconds, rpoSeconds }: Measured): Report['figures'] => [
+const measuredFigures = ({ rtoSeconds, rpoSeconds }: TestMeasurements): Report['figures'] => [
   {
     name: 'Recovery time (RTO)',
-    value: lengthOf(rtoSeconds * 1000),
+    value: formatElapsed(rtoSeconds * 1000),
     note: 'until the first write, excluding warm-up and DNS',
   },
   {
     name: 'Recovery point (RPO)',
-    value: lengthOf(rpoSeconds * 1000),
+    value: formatElapsed(rpoSeconds * 1000),
     note: 'the age of the backup when the test began',
   },
 ];
 
-const timesOf = ({ dataFrom, openedAt, closedAt }: RestoreReport): Report['figures'] => {
-  const since = (from: string, to: string): string => lengthOf(Date.parse(to) - Date.parse(from));
+const timingFigures = ({ dataFrom, openedAt, closedAt }: RestoreReport): Report['figures'] => {
+  const since = (from: string, to: string): string => formatElapsed(Date.parse(to) - Date.parse(from));
   return [
     ...(dataFrom
       ? [{ name: 'Age of the data', value: since(dataFrom, openedAt), note: 'when the restore began' }]
@@ -108,4 +108,4 @@ const timesOf = ({ dataFrom, openedAt, closedAt }: RestoreReport): Report['figur
 export const backupLine = (dataFrom: Loss['recoveryPoint']): string =>
   dataFrom === undefined
     ? 'The cache started empty: no backup was loaded. It has none of the earlier keys.'
-    : `The cache contains data as of ${dateTimeOf(dataFrom)}. Later writes are lost, and keys that were deleted later have reappeared.`;
+    : `The cache contains data as of ${formatDateAndTime(dataFrom)}. Later writes are lost, and keys that were deleted later have reappeared.`;

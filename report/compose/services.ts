@@ -2,35 +2,44 @@ import { serviceName } from '../../functions/contract/ecs-services.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Restart } from '../../functions/contract/restarts.ts';
-import { addressOf } from '../../functions/restart/changes.ts';
-import { lineOf, type PlacedState, stateOfRestart } from '../../functions/restart/service-state.ts';
-import { ended } from '../../functions/shared/sentence.ts';
+import { getTaskAddress } from '../../functions/restart/changes.ts';
+import {
+  formatServiceState,
+  type RegionalServiceState,
+  stateOfRestart,
+} from '../../functions/restart/service-state.ts';
+import { withFullStop } from '../../functions/shared/sentence.ts';
 import type { Figure, Report, TimelineEvent } from '../contract.ts';
-import { lengthOf } from '../format.ts';
+import { formatElapsed } from '../format.ts';
 import type { Source } from '../source.ts';
 
 /** The ECS service restarts that a run caused. */
 
-interface Followed extends PlacedState {
+interface ServiceRestarts extends RegionalServiceState {
   /** One restart per cutover in the run, if the journal still has it. */
   readonly restarts: readonly Restart[];
 }
 
 /** Adds a sentence for each service, its restarts in the timeline, and the longest restart to the report. Pure. */
 export const withServices = (report: Report, source: Source): Report => {
-  const all = hasMoved(report) ? followedIn(source) : [];
+  const all = hasMoved(report) ? listServiceRestarts(source) : [];
   if (all.length === 0) return report;
   const { verdict } = report;
-  const isOpen = all.some(({ state }) => state !== 'follows' && state !== 'unknown');
+  const isUnresolved = all.some(({ state }) => state !== 'follows' && state !== 'unknown');
   return {
     ...report,
     verdict: {
       ...verdict,
-      mark: isOpen && verdict.mark === 'good' ? 'mixed' : verdict.mark,
-      sentences: [...verdict.sentences, ...all.map((each) => ended(`The ECS service ${lineOf(each)}`))],
+      mark: isUnresolved && verdict.mark === 'good' ? 'mixed' : verdict.mark,
+      sentences: [
+        ...verdict.sentences,
+        ...all.map((each) => withFullStop(`The ECS service ${formatServiceState(each)}`)),
+      ],
     },
-    figures: [...report.figures.map((figure) => withoutRestart(figure, source)), ...figureOf(all, report)],
-    happenings: [...report.happenings, ...all.flatMap(eventsOf)].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)),
+    figures: [...report.figures.map((figure) => withoutRestart(figure, source)), ...restartFigure(all, report)],
+    happenings: [...report.happenings, ...all.flatMap(restartEvents)].sort(
+      (a, b) => Date.parse(a.at) - Date.parse(b.at),
+    ),
   };
 };
 
@@ -38,8 +47,8 @@ export const withServices = (report: Report, source: Source): Report => {
  * The time at which the last service finished restarting. Undefined if the run did not restart any. Services in the
  * `lost` Region are excluded, because they went down with it and restart whenever it recovers.
  */
-export const restartedAtOf = (source: Source, lost: string | undefined): number | 'not known' | undefined => {
-  const all = followedIn(source).filter(({ region }) => region !== lost);
+export const getLastRestartTime = (source: Source, lost: string | undefined): number | 'not known' | undefined => {
+  const all = listServiceRestarts(source).filter(({ region }) => region !== lost);
   if (all.some(({ state }) => state !== 'follows')) return 'not known';
   const ends = all.flatMap(({ restarts }) => restarts.map(({ at }) => Date.parse(at)));
   return ends.length === 0 ? undefined : Math.max(...ends);
@@ -49,11 +58,13 @@ export const restartedAtOf = (source: Source, lost: string | undefined): number 
 const hasMoved = ({ loss, runs }: Report): boolean =>
   loss.verdict !== 'nothing-moved' || runs[0]?.outcome === 'published';
 
-const followedIn = (source: Source): readonly Followed[] => {
-  const windows = new Map(Object.keys(source.published).map((region) => [region, windowIn(source, region)]));
+const listServiceRestarts = (source: Source): readonly ServiceRestarts[] => {
+  const windows = new Map(
+    Object.keys(source.published).map((region) => [region, findPublicationWindow(source, region)]),
+  );
   if (![...windows.values()].some(Boolean)) return [];
   return (source.services ?? []).flatMap(({ region, services, note }) =>
-    services.map((service): Followed => {
+    services.map((service): ServiceRestarts => {
       const place = { ...service, region, restarts: [] };
       const window = windows.get(region);
       if (!note) return { ...place, state: 'unknown', detail: 'no Restart record could be read in that Region' };
@@ -77,10 +88,13 @@ const followedIn = (source: Source): readonly Followed[] => {
  * The period in which a Region published this run's endpoints. A Region that was down copies them later, as a single
  * change.
  */
-const windowIn = ({ published, run, readAt }: Source, region: string): { from: number; to: number } | undefined => {
+const findPublicationWindow = (
+  { published, run, readAt }: Source,
+  region: string,
+): { from: number; to: number } | undefined => {
   const versions = (published[region] ?? []).flatMap(({ at, value }) => {
     const parameter = PublishedEndpoint.safeParse(parseJson(value)).data;
-    return parameter ? { at, address: addressOf(parameter) } : [];
+    return parameter ? { at, address: getTaskAddress(parameter) } : [];
   });
   const changes = versions
     .filter(({ at, address }, index) => at >= run.startedAt && index > 0 && address !== versions[index - 1]?.address)
@@ -96,7 +110,7 @@ const withoutRestart = (figure: Figure, { observed, run }: Source): Figure =>
     ? { ...figure, note: [figure.note ?? [], 'excluding the ECS service restarts'].flat().join(', ') }
     : figure;
 
-const figureOf = (all: readonly Followed[], { kind }: Report): readonly Figure[] => {
+const restartFigure = (all: readonly ServiceRestarts[], { kind }: Report): readonly Figure[] => {
   const name = 'Restart of the ECS services';
   if (all.some(({ state }) => state === 'restarting' || state === 'stuck')) return [{ name, value: 'not ended' }];
   const times = all
@@ -104,14 +118,14 @@ const figureOf = (all: readonly Followed[], { kind }: Report): readonly Figure[]
     .filter(({ state }) => state === 'follows')
     .map(({ at, changedAt }) => Date.parse(at) - Date.parse(changedAt));
   const note = `the longest restart, measured from publishing and checked once a minute${kind === 'restore' ? '' : '. It adds to the write downtime of those services'}`;
-  return times.length === 0 ? [] : [{ name, value: lengthOf(Math.max(...times)), note }];
+  return times.length === 0 ? [] : [{ name, value: formatElapsed(Math.max(...times)), note }];
 };
 
-const eventsOf = (service: Followed): readonly TimelineEvent[] =>
+const restartEvents = (service: ServiceRestarts): readonly TimelineEvent[] =>
   service.restarts.map((restart) => ({
     at: restart.changedAt,
     what: `${serviceName(service)} in ${service.region} is restarted`,
-    ...(restart.state === 'follows' ? { until: restart.at } : { detail: ended(stateOfRestart(restart).detail) }),
+    ...(restart.state === 'follows' ? { until: restart.at } : { detail: withFullStop(stateOfRestart(restart).detail) }),
     kind: 'work',
     ...(restart.stuck && { isFailed: true }),
   }));

@@ -1,27 +1,27 @@
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { TimelineEvent } from '../contract.ts';
-import { isoOf } from '../format.ts';
+import { toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
-import { gameDayOf, type Known, knownOf, outageOf, ownRuns } from './known.ts';
 import { answerLine } from './people.ts';
-import { phasesOf } from './phases.ts';
-import { publishingIn } from './published.ts';
-import type { Request } from './requests.ts';
+import { listPhaseEvents } from './phases.ts';
+import { listPublicationEvents } from './published.ts';
+import type { ReportedApproval } from './requests.ts';
+import { extractRunFacts, getOutageStart, listCoveredRuns, parseGameDayRun, type RunFacts } from './run-facts.ts';
 import type { Effects } from './verdict.ts';
 
 /** Lists all events in the report, oldest first. For other runs, only the approval requests are included. */
-export const timelineOf = (source: Source, { waits, requests }: Effects): readonly TimelineEvent[] => {
-  const runs = ownRuns(source);
-  const { lastGoodAt } = outageOf(knownOf(source.run)) ?? {};
-  const nameOf = ({ region, workflow }: RunRecord): string =>
+export const buildTimeline = (source: Source, { waits, requests }: Effects): readonly TimelineEvent[] => {
+  const runs = listCoveredRuns(source);
+  const { lastGoodAt } = getOutageStart(extractRunFacts(source.run)) ?? {};
+  const runLabel = ({ region, workflow }: RunRecord): string =>
     workflow === 'game-day' ? 'The game day' : `The run${runs.length === 1 ? '' : ` in ${region}`}`;
   return [
     ...(source.observed?.happenings ?? []),
-    ...alarmsIn(source),
+    ...alarmEvents(source),
     ...runs.flatMap((run) => [
       // A game day has its own entry for each move, so only a move's failed steps are listed.
-      ...phasesOf(run, nameOf(run)).filter(({ isFailed }) => run === source.run || isFailed),
-      ...callIn(knownOf(run)),
+      ...listPhaseEvents(run, runLabel(run)).filter(({ isFailed }) => run === source.run || isFailed),
+      ...promotionEvents(extractRunFacts(run)),
     ]),
     ...requests.filter(({ run }) => run !== source.run).map(requestEvent),
     ...waits.map(({ who, from: at, until, by }) => ({
@@ -34,13 +34,13 @@ export const timelineOf = (source: Source, { waits, requests }: Effects): readon
         }),
       ...(until === undefined ? { detail: 'Writes did not resume.' } : { until }),
     })),
-    ...publishingIn(source),
+    ...listPublicationEvents(source),
   ].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
 };
 
-const requestEvent = (request: Request): TimelineEvent => ({
-  at: isoOf(request.from),
-  ...(request.to !== undefined && { until: isoOf(request.to) }),
+const requestEvent = (request: ReportedApproval): TimelineEvent => ({
+  at: toIsoString(request.from),
+  ...(request.to !== undefined && { until: toIsoString(request.to) }),
   what: `Another run in ${request.region} waits for approval`,
   detail: request.answer === 'none' ? 'There was no response during that time.' : answerLine(request),
   kind: 'people',
@@ -53,24 +53,24 @@ const alarmDelayMs = 3 * minuteMs;
  * Lists the ALARM periods that began during this outage or run. Each lasts from a change to ALARM until the next
  * change.
  */
-const alarmsIn = ({ alarms, run, readAt }: Source): readonly TimelineEvent[] => {
-  const { badSince } = knownOf(run).assessment?.evidence ?? {};
+const alarmEvents = ({ alarms, run, readAt }: Source): readonly TimelineEvent[] => {
+  const { badSince } = extractRunFacts(run).assessment?.evidence ?? {};
   const since = Math.min(run.startedAt, badSince ?? run.startedAt);
   const until = (run.endedAt ?? readAt) + (badSince === undefined ? 0 : alarmDelayMs);
   return alarms.flatMap(({ name, region, at, to }, index) => {
     if (to !== 'ALARM' || at < since || at > until) return [];
     const next = alarms.slice(index + 1).find((change) => change.region === region && change.name === name);
     return {
-      at: isoOf(at),
-      ...(next && { until: isoOf(next.at) }),
+      at: toIsoString(at),
+      ...(next && { until: toIsoString(next.at) }),
       what: `CloudWatch in ${region} reports the primary as down`,
-      detail: `Alarm ${name}${gameDayOf(run).state?.alarm ? '. A game day forces it once, as a test.' : ''}`,
+      detail: `Alarm ${name}${parseGameDayRun(run).state?.alarm ? '. A game day forces it once, as a test.' : ''}`,
       kind: 'trouble' as const,
     };
   });
 };
 
-const callIn = ({ promotion, record }: Known): readonly TimelineEvent[] =>
+const promotionEvents = ({ promotion, record }: RunFacts): readonly TimelineEvent[] =>
   promotion?.outcome === 'requested'
     ? [{ at: promotion.calledAt, what: `The promotion of ${record.region} is requested`, kind: 'change' }]
     : [];

@@ -20,7 +20,7 @@ export const table = (
 ): JSX.Element | undefined => {
   const names = Object.keys(heads);
   const columns = Object.values(heads).map((share) => h('col', { style: `width:${share}%` }));
-  const cellsOf = (cells: readonly ComponentChildren[]) =>
+  const renderCells = (cells: readonly ComponentChildren[]) =>
     cells.map((cell, index) => h('td', { 'data-head': names[index] }, cell));
   if (rows.length === 0) return undefined;
   return h(
@@ -31,7 +31,7 @@ export const table = (
     h(
       'tbody',
       null,
-      rows.map((cells) => h('tr', null, cellsOf(cells))),
+      rows.map((cells) => h('tr', null, renderCells(cells))),
     ),
   );
 };
@@ -46,7 +46,7 @@ export const breakable = (text: string): ComponentChildren =>
 export const headCell = (text: string): JSX.Element => h('th', { scope: 'col' }, text);
 
 /** Prevents line breaks inside a Region name or a duration. */
-export const unbroken = (text: string): ComponentChildren =>
+export const nonBreaking = (text: string): ComponentChildren =>
   text
     .split(/(\b[a-z]{2}(?:-[a-z]+)+-\d\b|\b(?:\d+ (?:h|min) )?\d[\d.]* (?:h|min|m?s)\b)/)
     .map((part, index) => (index % 2 === 1 ? h('span', { class: 'name' }, part) : part));

@@ -1,17 +1,17 @@
 import { h, type JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { sentenceOf } from '../../functions/shared/sentence.ts';
+import { toSentence } from '../../functions/shared/sentence.ts';
 import type { Figure, Report } from '../contract.ts';
-import { dateTimeOf, timeOf } from '../format.ts';
-import { list, section, unbroken } from './elements.ts';
+import { formatClockTime, formatDateAndTime } from '../format.ts';
+import { list, nonBreaking, section } from './elements.ts';
 import { plots } from './plot.ts';
-import { checksPart, decisionPart, lossPart, peoplePart, publishedPart, runsPart } from './sections.ts';
+import { checksPart, decisionPart, lossPart, operatorsSection, publishedPart, runsPart } from './sections.ts';
 import { stagesPart } from './stages.ts';
 import { style } from './style.ts';
 import { timeline } from './timeline.ts';
 
 /** Renders the report as a self-contained HTML file without scripts. All text is escaped. Pure. */
-export const htmlOf = (report: Report): string => `<!doctype html>\n${renderToString(page(report))}\n`;
+export const renderReportHtml = (report: Report): string => `<!doctype html>\n${renderToString(page(report))}\n`;
 
 const page = (report: Report): JSX.Element =>
   h(
@@ -24,10 +24,10 @@ const page = (report: Report): JSX.Element =>
       h('meta', { name: 'viewport', content: 'width=device-width, initial-scale=1' }),
       h('meta', { name: 'color-scheme', content: 'light dark' }),
       h('link', { rel: 'icon', href: 'data:,' }),
-      h('title', null, `${headingOf(report)}: ${report.datastore}, ${report.origin.at.slice(0, 10)}`),
+      h('title', null, `${getHeading(report)}: ${report.datastore}, ${report.origin.at.slice(0, 10)}`),
       h('style', { dangerouslySetInnerHTML: { __html: style } }),
     ),
-    h('body', null, ribbon(report), h('main', null, top(report), parts(report))),
+    h('body', null, ribbon(report), h('main', null, header(report), parts(report))),
   );
 
 const rehearsals = {
@@ -42,7 +42,7 @@ const rehearsals = {
 } as const;
 
 /** A rehearsal is labelled in the heading, because the heading is often all that gets forwarded. */
-const headingOf = ({ rehearsal, verdict }: Report): string =>
+const getHeading = ({ rehearsal, verdict }: Report): string =>
   rehearsal ? `${rehearsals[rehearsal].label}: ${verdict.headline}` : verdict.headline;
 
 /**
@@ -52,7 +52,7 @@ const headingOf = ({ rehearsal, verdict }: Report): string =>
 const ribbon = ({ rehearsal }: Report): JSX.Element | undefined =>
   rehearsal && h('aside', { class: 'ribbon' }, `${rehearsals[rehearsal].label}: AWS was simulated`);
 
-const top = (report: Report): JSX.Element => {
+const header = (report: Report): JSX.Element => {
   const { verdict, figures, kind, datastore, origin, rehearsal } = report;
   return h(
     'header',
@@ -61,11 +61,11 @@ const top = (report: Report): JSX.Element => {
       'p',
       { class: 'soft' },
       `Report of a ${kind} · ${datastore} · `,
-      h('span', { class: 'name' }, dateTimeOf(origin.at)),
+      h('span', { class: 'name' }, formatDateAndTime(origin.at)),
     ),
-    h('h1', null, unbroken(headingOf(report))),
+    h('h1', null, nonBreaking(getHeading(report))),
     rehearsal && h('p', { class: 'soft' }, rehearsals[rehearsal].note),
-    verdict.sentences.map((text) => h('p', null, unbroken(text))),
+    verdict.sentences.map((text) => h('p', null, nonBreaking(text))),
     figures.length > 0 && h('dl', null, figures.map(tile)),
   );
 };
@@ -76,7 +76,7 @@ const tile = ({ name, besides, ...first }: Figure): JSX.Element =>
     { class: besides && 'double' },
     h('dt', null, name),
     [first, ...(besides ? [besides] : [])].map(({ value, note }) =>
-      h('dd', null, h('strong', null, unbroken(value)), note && h('small', null, note)),
+      h('dd', null, h('strong', null, nonBreaking(value)), note && h('small', null, note)),
     ),
   );
 
@@ -86,17 +86,21 @@ const parts = (report: Report): readonly (JSX.Element | false | undefined)[] => 
   section(
     'What happened',
     report.happenings.length > 0 && [
-      h('p', { class: 'soft' }, `Times are relative to ${report.origin.what}, at ${timeOf(report.origin.at)}.`),
+      h(
+        'p',
+        { class: 'soft' },
+        `Times are relative to ${report.origin.what}, at ${formatClockTime(report.origin.at)}.`,
+      ),
       timeline(report),
     ],
     plots(report),
   ),
   lossPart(report),
   decisionPart(report),
-  peoplePart(report),
+  operatorsSection(report),
   publishedPart(report),
   checksPart('What the drill checked', report.checks),
   section('What was simulated', list(report.simulated)),
-  section('What could not be read', list(report.unread.map(sentenceOf))),
+  section('What could not be read', list(report.unread.map(toSentence))),
   runsPart(report),
 ];

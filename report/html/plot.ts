@@ -2,14 +2,14 @@ import { scaleLinear } from 'd3-scale';
 import { area, curveLinear, curveStepAfter, line } from 'd3-shape';
 import { h, type JSX } from 'preact';
 import type { Plot, Point, Report } from '../contract.ts';
-import { isoOf } from '../format.ts';
-import { afterOf, axis, gridLines, placeOf, type Span, spanOf } from './axis.ts';
+import { toIsoString } from '../format.ts';
+import { axis, computeSpan, formatOffset, gridLines, positionInSpan, type Span } from './axis.ts';
 import { headCell, legend } from './elements.ts';
 
 /** Renders all plots, stacked vertically and sharing one time range. */
 export const plots = ({ plots: all, origin }: Report): readonly JSX.Element[] => {
   const instants = all.flatMap(({ series }) => series.flatMap(({ points }) => points.map(({ at }) => at)));
-  const span = spanOf(instants, Date.parse(origin.at));
+  const span = computeSpan(instants, Date.parse(origin.at));
   // A Region has the same colour in every plot.
   const regions = [...new Set(all.flatMap(({ series }) => series.map(({ name }) => name)))];
   return all.map((plot) => figure(plot, { span, toneOf: (name) => `series${regions.indexOf(name)}` }));
@@ -20,8 +20,8 @@ export const size = { width: 1000, height: 100 };
 
 const figure = (plot: Plot, { span, toneOf }: { span: Span; toneOf: (region: string) => string }): JSX.Element => {
   const { title, about, unit, series } = plot;
-  const most = Math.max(...series.flatMap(({ points }) => points.map(({ value }) => value)));
-  const y = scaleLinear([0, most || 1], [size.height, 0]).nice(4);
+  const maxValue = Math.max(...series.flatMap(({ points }) => points.map(({ value }) => value)));
+  const y = scaleLinear([0, maxValue || 1], [size.height, 0]).nice(4);
   const [, top = 1] = y.domain();
   return h(
     'figure',
@@ -39,17 +39,17 @@ const figure = (plot: Plot, { span, toneOf }: { span: Span; toneOf: (region: str
           viewBox: `0 0 ${size.width} ${size.height}`,
           preserveAspectRatio: 'none',
           role: 'img',
-          'aria-label': `${title}: ${series.map((one) => described(one, unit)).join('; ')}`,
+          'aria-label': `${title}: ${series.map((each) => describeSeries(each, unit)).join('; ')}`,
         },
         series.map(({ name, points }) => curve(points, { y, span, shape: plot.shape, tone: toneOf(name) })),
       ),
     ),
     axis(span),
-    numbers(plot, span),
+    dataTable(plot, span),
   );
 };
 
-const described = ({ name, points }: Plot['series'][number], unit: string): string => {
+const describeSeries = ({ name, points }: Plot['series'][number], unit: string): string => {
   const values = points.map(({ value }) => value);
   return `${name}, from ${round(Math.min(...values))} to ${round(Math.max(...values))} ${unit}`;
 };
@@ -64,12 +64,12 @@ interface Frame {
 }
 
 const curve = (points: readonly Point[], { y, span, shape, tone }: Frame): JSX.Element => {
-  const x = ({ at }: Point): number => (placeOf(Date.parse(at), span) * size.width) / 100;
+  const x = ({ at }: Point): number => (positionInSpan(Date.parse(at), span) * size.width) / 100;
   const form = shape === 'steps' ? curveStepAfter : curveLinear;
   const height = ({ value }: Point): number => y(value);
   const stroke = line<Point>(x, height).curve(form).digits(2);
   const fill = area<Point>(x, size.height, height).curve(form).digits(2);
-  const parts = shape === 'steps' ? withoutGaps(points) : [[...points]];
+  const parts = shape === 'steps' ? splitAtGaps(points) : [[...points]];
   return h(
     'g',
     { class: tone },
@@ -82,7 +82,7 @@ const curve = (points: readonly Point[], { y, span, shape, tone }: Frame): JSX.E
  * Splits a step plot where data is missing. Otherwise, the last value before an outage would be drawn across the
  * outage.
  */
-const withoutGaps = (points: readonly Point[]): Point[][] => {
+const splitAtGaps = (points: readonly Point[]): Point[][] => {
   const times = points.map(({ at }) => Date.parse(at));
   const gaps = times.slice(1).map((at, index) => at - (times[index] ?? at));
   const periodMs = Math.min(...gaps);
@@ -90,14 +90,14 @@ const withoutGaps = (points: readonly Point[]): Point[][] => {
   for (const [index, point] of points.entries()) {
     parts.at(-1)?.push(point);
     if ((gaps[index] ?? 0) <= periodMs) continue;
-    parts.at(-1)?.push({ ...point, at: isoOf(Date.parse(point.at) + periodMs) });
+    parts.at(-1)?.push({ ...point, at: toIsoString(Date.parse(point.at) + periodMs) });
     parts.push([]);
   }
   return parts;
 };
 
 /** Renders a plot's values as a table, for readers who cannot see the plot or who need exact values. */
-const numbers = ({ series, unit }: Plot, { origin }: Span): JSX.Element => {
+const dataTable = ({ series, unit }: Plot, { origin }: Span): JSX.Element => {
   const times = [...new Set(series.flatMap(({ points }) => points.map(({ at }) => at)))].sort();
   const values = series.map(({ points }) => new Map(points.map(({ at, value }) => [at, value])));
   return h(
@@ -115,8 +115,8 @@ const numbers = ({ series, unit }: Plot, { origin }: Span): JSX.Element => {
           h(
             'tr',
             null,
-            h('th', { scope: 'row' }, afterOf(Date.parse(at) - origin)),
-            values.map((known) => h('td', null, round(known.get(at) ?? Number.NaN).replace('NaN', ''))),
+            h('th', { scope: 'row' }, formatOffset(Date.parse(at) - origin)),
+            values.map((byTime) => h('td', null, round(byTime.get(at) ?? Number.NaN).replace('NaN', ''))),
           ),
         ),
       ),

@@ -1,9 +1,9 @@
 import { type ComponentChildren, h, type JSX } from 'preact';
-import { ended, sentenceOf } from '../../functions/shared/sentence.ts';
+import { toSentence, withFullStop } from '../../functions/shared/sentence.ts';
 import { lossDetails } from '../compose/loss.ts';
 import type { Endpoint, Report } from '../contract.ts';
-import { dateTimeOf, lengthOf, timeOf } from '../format.ts';
-import { badge, breakable, list, section, table, unbroken } from './elements.ts';
+import { formatClockTime, formatDateAndTime, formatElapsed } from '../format.ts';
+import { badge, breakable, list, nonBreaking, section, table } from './elements.ts';
 
 const weights = { for: ['good', 'yes'], against: ['bad', 'no'], unknown: ['quiet', 'unknown'] } as const;
 
@@ -11,17 +11,17 @@ export const decisionPart = ({ decision }: Report): JSX.Element | undefined =>
   decision &&
   section(
     'Why the run made this decision',
-    h('p', null, `${decision.by} checked at ${timeOf(decision.at)}. ${decision.reason}`),
-    list(decision.objections.map(({ guard, reason }) => sentenceOf(`${guard}: ${reason}`))),
-    list(decision.waived.map(({ guard, reason }) => sentenceOf(`The request overrode ${guard}: ${reason}`))),
+    h('p', null, `${decision.by} checked at ${formatClockTime(decision.at)}. ${decision.reason}`),
+    list(decision.objections.map(({ guard, reason }) => toSentence(`${guard}: ${reason}`))),
+    list(decision.waived.map(({ guard, reason }) => toSentence(`The request overrode ${guard}: ${reason}`))),
     table(
       { Question: 36, Answer: 13, Observation: 51 },
-      decision.evidence.map(({ what, weight, seen }) => [what, badge(weights[weight]), unbroken(sentenceOf(seen))]),
+      decision.evidence.map(({ what, weight, seen }) => [what, badge(weights[weight]), nonBreaking(toSentence(seen))]),
     ),
   );
 
-export const peoplePart = ({ people }: Report): JSX.Element | undefined =>
-  section('Who was involved', list(people.map(({ who, did }) => ended(`${who} ${did}`))));
+export const operatorsSection = ({ people }: Report): JSX.Element | undefined =>
+  section('Who was involved', list(people.map(({ who, did }) => withFullStop(`${who} ${did}`))));
 
 export const lossPart = ({ loss }: Report): JSX.Element | undefined =>
   loss.verdict === 'nothing-moved' ? undefined : section('What was lost', list(lossDetails(loss)));
@@ -29,7 +29,7 @@ export const lossPart = ({ loss }: Report): JSX.Element | undefined =>
 const endpoint = ({ endpoint: text, about }: Endpoint, since?: string): ComponentChildren => [
   breakable(text),
   about !== undefined && h('small', null, about),
-  since !== undefined && h('small', null, `since ${dateTimeOf(since)}`),
+  since !== undefined && h('small', null, `since ${formatDateAndTime(since)}`),
 ];
 
 /** Omitted if the run did not publish anything. */
@@ -55,9 +55,9 @@ export const checksPart = (heading: string, checks: Report['checks']): JSX.Eleme
       { Check: 85, Result: 15 },
       checks.map(({ what, passed, value, limit, details }) => [
         [
-          sentenceOf(what),
+          toSentence(what),
           limit !== undefined && h('small', null, `Measured: ${value}. Limit: ${limit}.`),
-          list(details.map(sentenceOf)),
+          list(details.map(toSentence)),
         ],
         badge(passed ? ['good', 'passed'] : ['bad', 'failed']),
       ]),
@@ -71,14 +71,18 @@ export const runsPart = ({ runs, writtenAt }: Report): JSX.Element | undefined =
       { Execution: 38, Time: 24, Outcome: 38 },
       runs.map(({ execution, startedAt, endedAt, outcome, reason }) => [
         h('code', null, breakable(execution)),
-        [dateTimeOf(startedAt), h('small', null, lasted(startedAt, endedAt))],
+        [formatDateAndTime(startedAt), h('small', null, describeDuration(startedAt, endedAt))],
         reason === '' ? outcome : `${outcome}: ${reason}`,
       ]),
     ),
-    h('small', null, `Generated ${dateTimeOf(writtenAt)} from the journal and the execution history of these runs.`),
+    h(
+      'small',
+      null,
+      `Generated ${formatDateAndTime(writtenAt)} from the journal and the execution history of these runs.`,
+    ),
   );
 
-const lasted = (startedAt: string, endedAt: string | undefined): string => {
+const describeDuration = (startedAt: string, endedAt: string | undefined): string => {
   if (endedAt === undefined) return 'still running';
-  return endedAt === startedAt ? 'end time' : `took ${lengthOf(Date.parse(endedAt) - Date.parse(startedAt))}`;
+  return endedAt === startedAt ? 'end time' : `took ${formatElapsed(Date.parse(endedAt) - Date.parse(startedAt))}`;
 };

@@ -1,7 +1,7 @@
 import { h, type JSX } from 'preact';
 import type { Report } from '../contract.ts';
-import { lengthOf } from '../format.ts';
-import { section, unbroken } from './elements.ts';
+import { formatElapsed } from '../format.ts';
+import { nonBreaking, section } from './elements.ts';
 
 /** Renders one bar per stage, proportional to its share of the write downtime. */
 export const stagesPart = ({ stages = [] }: Report): JSX.Element | undefined => {
@@ -10,8 +10,8 @@ export const stagesPart = ({ stages = [] }: Report): JSX.Element | undefined => 
     h(
       'li',
       { class: kind },
-      h('span', null, unbroken(what)),
-      h('strong', { class: 'length' }, lengthOf(ms)),
+      h('span', null, nonBreaking(what)),
+      h('strong', { class: 'length' }, formatElapsed(ms)),
       h('i', { 'aria-hidden': 'true', style: `width:${((100 * ms) / total).toFixed(1)}%` }),
     ),
   );

@@ -1,7 +1,7 @@
 import type { Environment } from '../aws/services/ecs/model.ts';
 import { isHostIn } from '../aws/services/elasticache/names.ts';
 
-interface Reach {
+interface Reachability {
   /** The loopback address of each existing host. */
   readonly addresses: ReadonlyMap<string, string>;
   /** The task's Region, if there is no peering. Hosts in all other Regions do not resolve. */
@@ -13,11 +13,11 @@ interface Reach {
  * hosts. The certificates cover these addresses. Existing clusters never share an address, so a task stays connected to
  * the same cluster.
  */
-export const withAddresses = (environment: Environment, { addresses, onlyIn }: Reach): Environment => {
-  const addressOf = (host: string): string =>
-    onlyIn !== undefined && !isHostIn(host, onlyIn) ? unpeered : (addresses.get(host) ?? deleted);
+export const withAddresses = (environment: Environment, { addresses, onlyIn }: Reachability): Environment => {
+  const resolveHost = (host: string): string =>
+    onlyIn !== undefined && !isHostIn(host, onlyIn) ? unpeeredHost : (addresses.get(host) ?? deletedHost);
   return Object.fromEntries(
-    Object.entries(environment).map(([name, value]) => [name, value.replace(awsHost, addressOf)]),
+    Object.entries(environment).map(([name, value]) => [name, value.replace(awsHost, resolveHost)]),
   );
 };
 
@@ -27,5 +27,5 @@ const awsHost = /[\w.-]+\.amazonaws\.com\b/;
  * Names under `invalid` never resolve (RFC 6761). The name appears in the application's error, where it explains the
  * cause.
  */
-const deleted = 'deleted-cluster.invalid';
-const unpeered = 'no-peering.invalid';
+const deletedHost = 'deleted-cluster.invalid';
+const unpeeredHost = 'no-peering.invalid';

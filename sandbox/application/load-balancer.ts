@@ -15,8 +15,8 @@ export const openLoadBalancer = async (
   const host = '127.0.0.1';
   const target = () => {
     const healthy = services.ecs.stateOf(service)?.tasks.findLast(({ state }) => state === 'healthy');
-    const own = application.tasks.filter(({ region }) => region === service.region);
-    return { host, port: (own.find(({ id }) => id === healthy?.id) ?? own.at(-1))?.port ?? 0 };
+    const regionTasks = application.tasks.filter(({ region }) => region === service.region);
+    return { host, port: (regionTasks.find(({ id }) => id === healthy?.id) ?? regionTasks.at(-1))?.port ?? 0 };
   };
   const gate = networkGate(network, 'outside', service.region);
   return await relay({ listen: { host, port: await freePort() }, gate, target });

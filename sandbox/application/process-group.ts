@@ -35,23 +35,23 @@ export const startGroup = (
     shell.once('exit', (status, name) => resolve(name ? `signal ${name}` : `status ${status}`));
     shell.once('error', ({ message }) => resolve(`the error ${message}`));
   });
-  let isOver = false;
+  let hasExited = false;
   const signal = (name: NodeJS.Signals): void => {
     try {
-      if (shell.pid !== undefined && !isOver) process.kill(-shell.pid, name);
+      if (shell.pid !== undefined && !hasExited) process.kill(-shell.pid, name);
     } catch {
       // Every process in the group has already exited.
     }
   };
   let grace: Promise<unknown> | undefined;
-  const ended = exited.then(async (how) => {
+  const ended = exited.then(async (exitReason) => {
     // The shell exits immediately on SIGTERM, while its children may still be shutting down.
     await grace;
     signal('SIGKILL');
-    isOver = true;
+    hasExited = true;
     await Promise.race([closed, wait(lastLinesMs, undefined, { ref: false })]);
     for (const pipe of pipes) pipe.destroy();
-    return how;
+    return exitReason;
   });
   const stop = (): Promise<string> => {
     grace ??= Promise.race([closed, wait(graceMs, undefined, { ref: false })]).then(() => signal('SIGKILL'));

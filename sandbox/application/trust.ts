@@ -9,12 +9,12 @@ import type { Environment } from '../aws/services/ecs/model.ts';
  * Most of these variables replace the default trust store, so the files also include the public CAs and any CAs from
  * `inherited`.
  */
-export const trusting = (authority: string, { folder, inherited }: Place): Environment => {
-  const own = [inherited.SSL_CERT_FILE, inherited.NODE_EXTRA_CA_CERTS].flatMap(certificatesIn);
-  const all = [authority, ...own, ...rootCertificates];
+export const createTrustEnvironment = (authority: string, { folder, inherited }: TrustOptions): Environment => {
+  const inheritedCertificates = [inherited.SSL_CERT_FILE, inherited.NODE_EXTRA_CA_CERTS].flatMap(readCertificates);
+  const all = [authority, ...inheritedCertificates, ...rootCertificates];
   const [pem, store] = [path.join(folder, 'authorities.pem'), path.join(folder, 'authorities.jks')];
   writeFileSync(pem, all.join('\n'));
-  writeFileSync(store, keyStoreOf(all));
+  writeFileSync(store, buildKeyStore(all));
   const java = `-Djavax.net.ssl.trustStore="${store}" -Djavax.net.ssl.trustStorePassword=${storePassword}`;
   return {
     SSL_CERT_FILE: pem,
@@ -23,12 +23,12 @@ export const trusting = (authority: string, { folder, inherited }: Place): Envir
   };
 };
 
-interface Place {
+interface TrustOptions {
   readonly folder: string;
   readonly inherited: NodeJS.ProcessEnv;
 }
 
-const certificatesIn = (file: string | undefined): readonly string[] =>
+const readCertificates = (file: string | undefined): readonly string[] =>
   (file &&
     existsSync(file) &&
     readFileSync(file, 'utf8').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g)) ||
@@ -41,22 +41,29 @@ const storePassword = 'changeit';
  * Java cannot read PEM files, so this builds a JKS key store in the format of OpenJDK's
  * sun.security.provider.JavaKeyStore.
  */
-const keyStoreOf = (certificates: readonly string[]): Buffer => {
+const buildKeyStore = (certificates: readonly string[]): Buffer => {
   const [magic, version, trustedCertificate] = [0xfeedfeed, 2, 2];
   const createdAt = Buffer.alloc(8);
   const entries = certificates.flatMap((pem, index) => {
     const raw = Buffer.from(pem.replace(/-----[A-Z ]+-----/g, ''), 'base64');
-    return [int(trustedCertificate), text(`authority-${index}`), createdAt, text('X.509'), int(raw.length), raw];
+    return [
+      encodeInt(trustedCertificate),
+      encodeText(`authority-${index}`),
+      createdAt,
+      encodeText('X.509'),
+      encodeInt(raw.length),
+      raw,
+    ];
   });
-  const body = Buffer.concat([int(magic), int(version), int(certificates.length), ...entries]);
+  const body = Buffer.concat([encodeInt(magic), encodeInt(version), encodeInt(certificates.length), ...entries]);
   const password = Buffer.from(storePassword, 'utf16le').swap16();
   return Buffer.concat([body, createHash('sha1').update(password).update('Mighty Aphrodite').update(body).digest()]);
 };
 
-const int = (value: number, bytes = 4): Buffer => {
+const encodeInt = (value: number, bytes = 4): Buffer => {
   const buffer = Buffer.alloc(bytes);
   buffer.writeUIntBE(value, 0, bytes);
   return buffer;
 };
 
-const text = (ascii: string): Buffer => Buffer.concat([int(ascii.length, 2), Buffer.from(ascii)]);
+const encodeText = (ascii: string): Buffer => Buffer.concat([encodeInt(ascii.length, 2), Buffer.from(ascii)]);

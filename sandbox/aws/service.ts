@@ -89,7 +89,7 @@ export class AwsError extends Error {
  * Identifies the caller that caused an effect, for the effect's history entry. The call's entry has the same
  * `requestId`.
  */
-export const causeOf = ({ principal, requestId }: Partial<Pick<Call, 'principal' | 'requestId'>>) => ({
+export const describeEffectCause = ({ principal, requestId }: Partial<Pick<Call, 'principal' | 'requestId'>>) => ({
   ...(principal && { principal: principal.kind === 'role' ? principal.roleArn : 'administrator' }),
   ...(requestId !== undefined && { requestId }),
 });

@@ -26,7 +26,7 @@ export const bounds = {
   /** The period of alarm history that the product reads. */
   alarmHistory: 3_600_000,
   /** How long after the outage client errors can still be reported, on top of the policy limits. */
-  lateWord: 90_000,
+  lateClientErrors: 90_000,
   /** For an alarm with a one-minute period: the period must end, and CloudWatch evaluates once a minute. */
   alarm: 3 * 60_000,
   /**
@@ -35,7 +35,7 @@ export const bounds = {
    */
   step: 25_000,
   /** The maximum wait for one cross-Region request: the Lambda deadline plus the API deadline. */
-  callElsewhere: 7_500,
+  crossRegionCall: 7_500,
   /** The time a run is allowed on top of waiting for the approval and the promotion. */
   runSlack: 15 * 60_000,
 } as const;

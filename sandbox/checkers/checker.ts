@@ -5,11 +5,11 @@ import type { Entry } from '../history.ts';
  * Identifies a guarantee in docs/safety.md. N guarantees must never be violated, and L guarantees must always be met
  * eventually.
  */
-export type PromiseId = `N${number}` | `L${number}`;
+export type GuaranteeId = `N${number}` | `L${number}`;
 
 /** A violation of a guarantee. */
 export interface Violation {
-  readonly id: PromiseId;
+  readonly id: GuaranteeId;
   /** The time of the violation on the run's clock, in milliseconds. */
   readonly at: number;
   /** A one-sentence description, including the relevant values. */
@@ -20,7 +20,7 @@ export interface Violation {
 
 /** Checks one guarantee against the record of a run. */
 export interface Checker {
-  readonly id: PromiseId;
+  readonly id: GuaranteeId;
   readonly promise: string;
   /** Pure. Returns every violation. The list is empty if the guarantee was met or the record is inconclusive. */
   readonly check: (record: RunRecord) => readonly Violation[];
@@ -34,11 +34,11 @@ export interface Checker {
 export interface RunRecord {
   readonly entries: readonly Entry[];
   readonly config: Config;
-  readonly truth: Truth;
+  readonly truth: GroundTruth;
 }
 
 /** Ground truth about a run that is not in any entry. */
-export interface Truth {
+export interface GroundTruth {
   readonly startedAt: number;
   /** When the last fault ended. Absent if a fault never ended. */
   readonly healedAt?: number;
@@ -48,7 +48,7 @@ export interface Truth {
   /** The members' endpoints as ElastiCache returns them, by datastore and Region. */
   readonly hosts: Readonly<Record<string, Readonly<Record<string, MemberHosts>>>>;
   /** The endpoints of the spare clusters of backed-up caches. */
-  readonly spares?: Truth['hosts'];
+  readonly spares?: GroundTruth['hosts'];
   /** The number of shards of each datastore. @default 1 */
   readonly shards?: Readonly<Record<string, number>>;
   /** The applications' writes, oldest first. Absent if they were not recorded. */
@@ -63,7 +63,7 @@ export interface Truth {
    */
   readonly settled?: boolean;
   /** Whether alarms were only evaluated on demand, in which case an alarm that did not fire proves nothing. */
-  readonly alarmsAsked?: boolean;
+  readonly alarmsOnDemand?: boolean;
   /** Promotions that the scenario requires, each with its published endpoint and a deadline (L1). */
   readonly mustPromote?: readonly { readonly datastore: string; readonly to: string; readonly by: number }[];
 }

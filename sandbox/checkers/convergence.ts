@@ -1,9 +1,9 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import { names } from '../../functions/contract/names.ts';
-import { type Copying, copiedMembers } from '../../functions/contract/plain-parameters.ts';
+import { copiedMembers, type PlainParameterSettings } from '../../functions/contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { compareEpochs, said, sameEpoch } from './reading/journal.ts';
+import { compareEpochs, epochToText, sameEpoch } from './reading/journal.ts';
 import { writeHost } from './reading/publications.ts';
 
 /**
@@ -14,7 +14,7 @@ export interface View {
   readonly name: string;
   /** Whether this is a cache under `backups`. */
   readonly isCache: boolean;
-  readonly settings: Copying & Pick<Datastore, 'dns' | 'announcePrimary'>;
+  readonly settings: PlainParameterSettings & Pick<Datastore, 'dns' | 'announcePrimary'>;
   /** The cluster that clients must use. Undefined if none accepts writes. */
   readonly primary: Primary | undefined;
   /** The Regions that are up. */
@@ -45,7 +45,7 @@ export interface RegionView {
 }
 
 /** The expected state: the primary and the highest published epoch. */
-interface Goal extends Primary {
+interface ExpectedState extends Primary {
   readonly epoch: Epoch;
 }
 
@@ -53,84 +53,98 @@ interface Goal extends Primary {
  * Lists everything that is inconsistent with the actual primary, one sentence each. An empty list means that the
  * datastore or cache has converged.
  */
-export const differencesIn = (view: View): readonly string[] => {
+export const findViewDifferences = (view: View): readonly string[] => {
   const { name, primary, regions } = view;
   if (!primary) return [`no cluster of ${name} accepts writes`];
   const epochs = regions.flatMap(({ published }) => published?.epoch ?? []);
   const epoch = epochs.toSorted(compareEpochs).at(-1);
   if (!epoch) return [`nothing is published for ${name}`];
-  const goal = { ...primary, epoch };
+  const expected = { ...primary, epoch };
   return [
     ...regions.flatMap((each) => [
-      ...inEndpointParameter(each, goal),
-      ...inPlainParameters(view, each, goal),
-      ...inJournal(each, goal),
-      ...inTasks(each, goal),
+      ...checkEndpointParameter(each, expected),
+      ...checkPlainParameters(view, each, expected),
+      ...checkJournal(each, expected),
+      ...checkTasks(each, expected),
     ]),
-    ...inDns(view, goal),
-    ...inKey(view, goal),
+    ...checkDns(view, expected),
+    ...checkKey(view, expected),
   ];
 };
 
-const unless = (agrees: boolean, difference: string): readonly string[] => (agrees ? [] : [difference]);
+const reportUnless = (agrees: boolean, difference: string): readonly string[] => (agrees ? [] : [difference]);
 
-const inEndpointParameter = ({ region, published }: RegionView, goal: Goal): readonly string[] => {
+const checkEndpointParameter = ({ region, published }: RegionView, expected: ExpectedState): readonly string[] => {
   if (!published) return [`${region} publishes nothing`];
   const { primaryRegion, epoch } = published;
   return [
-    ...unless(
-      writeHost(published) === goal.host && primaryRegion === goal.region,
-      `${region} publishes ${writeHost(published)} in ${primaryRegion}, not ${goal.host} in ${goal.region}`,
+    ...reportUnless(
+      writeHost(published) === expected.host && primaryRegion === expected.region,
+      `${region} publishes ${writeHost(published)} in ${primaryRegion}, not ${expected.host} in ${expected.region}`,
     ),
-    ...unless(sameEpoch(epoch, goal.epoch), `${region} publishes epoch ${said(epoch)}, not ${said(goal.epoch)}`),
+    ...reportUnless(
+      sameEpoch(epoch, expected.epoch),
+      `${region} publishes epoch ${epochToText(epoch)}, not ${epochToText(expected.epoch)}`,
+    ),
   ];
 };
 
-const inPlainParameters = (
+const checkPlainParameters = (
   { name, settings }: View,
   { region, published, parameter }: RegionView,
-  goal: Goal,
+  expected: ExpectedState,
 ): readonly string[] => {
   if (!published) return [];
   const address = `${writeHost(published)}:${published.port}`;
   const url = `${published.tls ? 'rediss' : 'redis'}://${address}`;
-  const values = { ...published, region: goal.region, 'cluster-id': goal.id, address, url };
+  const values = { ...published, region: expected.region, 'cluster-id': expected.id, address, url };
   return copiedMembers(settings).flatMap((member) => {
-    const plain = names.plainParameter(name, member);
-    const [wanted, found] = [values[member], parameter(plain)];
-    const agrees = wanted === undefined || found === String(wanted);
-    return unless(agrees, `${plain} in ${region} contains ${found ?? 'nothing'}, not ${wanted}`);
+    const parameterName = names.plainParameter(name, member);
+    const [expectedValue, found] = [values[member], parameter(parameterName)];
+    const agrees = expectedValue === undefined || found === String(expectedValue);
+    return reportUnless(agrees, `${parameterName} in ${region} contains ${found ?? 'nothing'}, not ${expectedValue}`);
   });
 };
 
 /** A secondary's journal can be ahead, because it keeps the epoch of a promotion that had no effect. */
-const inJournal = ({ region, journal: { epoch, lockedBy } }: RegionView, goal: Goal): readonly string[] => [
-  ...unless(lockedBy === undefined, `${lockedBy} still holds the lock in ${region}`),
-  ...unless(
-    region !== goal.region || !epoch || compareEpochs(epoch, goal.epoch) <= 0,
-    `the journal in ${region} is at epoch ${said(epoch)}, but ${said(goal.epoch)} is published`,
+const checkJournal = (
+  { region, journal: { epoch, lockedBy } }: RegionView,
+  expected: ExpectedState,
+): readonly string[] => [
+  ...reportUnless(lockedBy === undefined, `${lockedBy} still holds the lock in ${region}`),
+  ...reportUnless(
+    region !== expected.region || !epoch || compareEpochs(epoch, expected.epoch) <= 0,
+    `the journal in ${region} is at epoch ${epochToText(epoch)}, but ${epochToText(expected.epoch)} is published`,
   ),
 ];
 
-const inTasks = ({ region, taskHosts = [] }: RegionView, goal: Goal): readonly string[] =>
-  taskHosts.flatMap((host) => unless(host === goal.host, `a task in ${region} has ${host}, not ${goal.host}`));
+const checkTasks = ({ region, taskHosts = [] }: RegionView, expected: ExpectedState): readonly string[] =>
+  taskHosts.flatMap((host) =>
+    reportUnless(host === expected.host, `a task in ${region} has ${host}, not ${expected.host}`),
+  );
 
-const inDns = ({ isCache, settings, dns: { target, epoch }, takeover }: View, goal: Goal): readonly string[] => {
+const checkDns = (
+  { isCache, settings, dns: { target, epoch }, takeover }: View,
+  expected: ExpectedState,
+): readonly string[] => {
   if (settings.dns === 'none') return [];
   // `WatchCaches` only writes the two DNS records if the host is wrong, so the TXT record lags behind a new epoch for
   // the same host.
-  const isEpochRight = isCache ? !epoch || compareEpochs(epoch, goal.epoch) <= 0 : sameEpoch(epoch, goal.epoch);
+  const isEpochRight = isCache ? !epoch || compareEpochs(epoch, expected.epoch) <= 0 : sameEpoch(epoch, expected.epoch);
   return [
-    ...unless(target === goal.host, `the DNS record points to ${target ?? 'nothing'}, not to ${goal.host}`),
-    ...unless(isEpochRight, `the TXT record has epoch ${said(epoch)}, not ${said(goal.epoch)}`),
-    ...unless(!takeover?.isRaised, 'the takeover flag is raised'),
-    ...unless(!takeover || takeover.target === target, `DNS clients resolve to ${takeover?.target ?? 'nothing'}`),
+    ...reportUnless(
+      target === expected.host,
+      `the DNS record points to ${target ?? 'nothing'}, not to ${expected.host}`,
+    ),
+    ...reportUnless(isEpochRight, `the TXT record has epoch ${epochToText(epoch)}, not ${epochToText(expected.epoch)}`),
+    ...reportUnless(!takeover?.isRaised, 'the takeover flag is raised'),
+    ...reportUnless(!takeover || takeover.target === target, `DNS clients resolve to ${takeover?.target ?? 'nothing'}`),
   ];
 };
 
 /** Only the Region is compared, because the key's counter never drops below a value that someone else wrote. */
-const inKey = ({ settings, key }: View, { region }: Goal): readonly string[] => {
+const checkKey = ({ settings, key }: View, { region }: ExpectedState): readonly string[] => {
   if (!key) return [];
   const agrees = settings.announcePrimary ? key.value?.endsWith(` ${region}`) === true : key.value === undefined;
-  return unless(agrees, `the key in ${region} contains ${key.value ?? 'nothing'}`);
+  return reportUnless(agrees, `the key in ${region} contains ${key.value ?? 'nothing'}`);
 };

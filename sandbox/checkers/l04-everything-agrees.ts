@@ -1,17 +1,17 @@
 import { bounds } from './bounds.ts';
 import type { Checker } from './checker.ts';
-import { differencesOf, expectedSince, primarySince, wasPaged } from './reading/agreement.ts';
-import { datastoresOf } from './reading/entries.ts';
+import { findDifferencesAt, getConvergenceStart, primarySince, wasPaged } from './reading/agreement.ts';
+import { listDatastoreEntries } from './reading/entries.ts';
 
 export const l04: Checker = {
   id: 'L4',
   promise:
     'Once a fault has cleared, DNS, every parameter and every journal agree with the real primary. Until then, a page reports the difference.',
   check: (record) =>
-    datastoresOf(record).flatMap((named) => {
-      if (expectedSince(record, named) === undefined) return [];
+    listDatastoreEntries(record).flatMap((named) => {
+      if (getConvergenceStart(record, named) === undefined) return [];
       const { endedAt } = record.truth;
-      const differences = differencesOf(record, named);
+      const differences = findDifferencesAt(record, named);
       // A persistent difference is paged repeatedly, so an older page must have been about something else.
       const since = Math.max(primarySince(record, named), endedAt - bounds.silence);
       if (differences.length === 0 || wasPaged(record, named, since)) return [];

@@ -1,35 +1,35 @@
 import { metrics } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { clock, entriesOf, isBy, memo, object, text } from './reading/entries.ts';
+import { asObject, detailText, formatRunTime, getEntries, isCalledBy, memo } from './reading/entries.ts';
 import { trueStateAt } from './reading/true-state.ts';
 
 /** Groups the calls by `Reconcile` pass. */
-const turns = memo((record) => {
+const listPasses = memo((record) => {
   const found = new Map<string, Entry[]>();
-  for (const call of entriesOf(record, 'call')) {
-    const invocation = text(call, 'invocation');
-    if (invocation === '' || !isBy(call, 'Reconcile')) continue;
+  for (const call of getEntries(record, 'call')) {
+    const invocation = detailText(call, 'invocation');
+    if (invocation === '' || !isCalledBy(call, 'Reconcile')) continue;
     const calls = found.get(invocation);
     if (calls) calls.push(call);
     else found.set(invocation, [call]);
   }
   // An invocation that only sends a test page, or reads one item for another Region, is not a pass. It may also send a
   // Lambda invocation that an earlier failed pass left unfinished.
-  const isAside = ({ name }: Entry): boolean => /^(sns:|dynamodb:GetItem$|lambda:Invoke$)/.test(name);
-  return [...found.values()].filter((calls) => !calls.every(isAside));
+  const isAuxiliary = ({ name }: Entry): boolean => /^(sns:|dynamodb:GetItem$|lambda:Invoke$)/.test(name);
+  return [...found.values()].filter((calls) => !calls.every(isAuxiliary));
 });
 
 /** The limit per datastore is 25 local calls plus 4 for each Region, with up to three attempts each. */
-const most = ({ config: { datastores, regions } }: RunRecord): number =>
+const getMaxCalls = ({ config: { datastores, regions } }: RunRecord): number =>
   Object.keys(datastores).length * (25 + 4 * regions.length) * 3;
 
 /** `ParameterNotFound` also counts as a successful response. */
-const isFine = (call: Entry): boolean => /^(OK|ParameterNotFound)$/.test(text(call, 'outcome'));
+const isSuccessful = (call: Entry): boolean => /^(OK|ParameterNotFound)$/.test(detailText(call, 'outcome'));
 
 /** Only successful reads count, because failed reads are retried. */
 const isRead = (call: Entry): boolean =>
-  /:(Get|Describe|List|BatchGet)/.test(call.name) && !isHourly(call) && isFine(call);
+  /:(Get|Describe|List|BatchGet)/.test(call.name) && !isHourly(call) && isSuccessful(call);
 
 /**
  * Only the readiness check makes these reads. It runs hourly and never during an outage, so no pass depends on them.
@@ -46,43 +46,43 @@ const isHourly = (call: Entry): boolean =>
  * The number of reads per datastore that can vary between passes. They depend on the claim, the intent and the
  * published record: the automation switch is read before each change, and so are the members that a record points to.
  */
-const SPREAD = 12;
+const READ_TOLERANCE = 12;
 
 /** A waiting pass polls for 45 s, with a 5 s pause before each read. */
-const waiting = { pauseMs: 5000, reads: 9 };
+const polling = { pauseMs: 5000, reads: 9 };
 
 /** Removes the trailing polling reads from a pass. A wait can end with a nudge, followed by another wait. */
-const withoutWaiting = (calls: readonly Entry[]): readonly Entry[] => {
-  const polls = calls.filter((call, index) => call.at - (calls[index - 1]?.at ?? call.at) >= waiting.pauseMs);
-  const excused = polls.slice(-waiting.reads);
-  return calls.filter((call) => !excused.includes(call));
+const withoutPolling = (calls: readonly Entry[]): readonly Entry[] => {
+  const polls = calls.filter((call, index) => call.at - (calls[index - 1]?.at ?? call.at) >= polling.pauseMs);
+  const excluded = polls.slice(-polling.reads);
+  return calls.filter((call) => !excluded.includes(call));
 };
 
 /** Invocations that failed or never ended, and may therefore have read less than a complete pass. */
-const cutShort = memo((record) => {
-  const short = new Set<string>();
-  for (const entry of entriesOf(record, 'function')) {
-    const phase = text(entry, 'phase');
-    if (phase === 'start') short.add(text(entry, 'requestId'));
-    if (phase === 'end' && entry.detail?.functionError === undefined) short.delete(text(entry, 'requestId'));
+const findIncompleteInvocations = memo((record) => {
+  const incomplete = new Set<string>();
+  for (const entry of getEntries(record, 'function')) {
+    const phase = detailText(entry, 'phase');
+    if (phase === 'start') incomplete.add(detailText(entry, 'requestId'));
+    if (phase === 'end' && entry.detail?.functionError === undefined) incomplete.delete(detailText(entry, 'requestId'));
   }
-  return short;
+  return incomplete;
 });
 
 /**
  * Calls lost to a network partition are not in the record, so a pass only shows all its reads if the network was
  * healthy.
  */
-const hadGoodLinks = (record: RunRecord, at: number): boolean => {
+const wasNetworkHealthy = (record: RunRecord, at: number): boolean => {
   const { reaches } = trueStateAt(record, at);
   const { regions } = record.config;
   return regions.every((from) => regions.every((to) => reaches(from, to, 'api')));
 };
 
 /** A run in another Region starts a pass for its own datastore only, which is not a valid baseline for a full pass. */
-const isOverAll = ({ config }: RunRecord, calls: readonly Entry[]): boolean => {
+const coversAllDatastores = ({ config }: RunRecord, calls: readonly Entry[]): boolean => {
   const { length } = Object.keys(config.datastores);
-  const groups = new Set(calls.flatMap(({ detail }) => object(detail?.input).GlobalReplicationGroupId ?? []));
+  const groups = new Set(calls.flatMap(({ detail }) => asObject(detail?.input).GlobalReplicationGroupId ?? []));
   return length < 2 || groups.size >= length;
 };
 
@@ -103,20 +103,23 @@ export const l05: Checker = {
   promise:
     '`Reconcile` repairs what it is allowed to, and pages you about the rest. It makes a bounded number of AWS calls per invocation, even during an outage.',
   check: (record) => {
-    const short = cutShort(record);
-    const quiet = turns(record).filter(
-      (calls) => calls.every(isFine) && !calls.some((call) => short.has(text(call, 'invocation'))),
+    const incomplete = findIncompleteInvocations(record);
+    const successfulPasses = listPasses(record).filter(
+      (calls) => calls.every(isSuccessful) && !calls.some((call) => incomplete.has(detailText(call, 'invocation'))),
     );
-    const whole = quiet
+    const completePasses = successfulPasses
       .filter(readsAllSources)
-      .filter((calls) => calls[0] && hadGoodLinks(record, calls[0].at) && isOverAll(record, calls));
-    const least = Math.min(...whole.map((calls) => calls.filter(isRead).length));
-    const limit = Math.min(least + SPREAD * Object.keys(record.config.datastores).length, most(record));
-    return turns(record).flatMap((calls) => {
+      .filter((calls) => calls[0] && wasNetworkHealthy(record, calls[0].at) && coversAllDatastores(record, calls));
+    const baselineReads = Math.min(...completePasses.map((calls) => calls.filter(isRead).length));
+    const limit = Math.min(
+      baselineReads + READ_TOLERANCE * Object.keys(record.config.datastores).length,
+      getMaxCalls(record),
+    );
+    return listPasses(record).flatMap((calls) => {
       const [first] = calls;
-      const reads = withoutWaiting(calls).filter(isRead).length;
-      if (!first || (reads <= limit && calls.length <= most(record))) return [];
-      const what = `a Reconcile pass in ${first.region} at ${clock(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${most(record)} and ${limit}`;
+      const reads = withoutPolling(calls).filter(isRead).length;
+      if (!first || (reads <= limit && calls.length <= getMaxCalls(record))) return [];
+      const what = `a Reconcile pass in ${first.region} at ${formatRunTime(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${getMaxCalls(record)} and ${limit}`;
       return [{ id: 'L5', at: first.at, what, entries: [first] }];
     });
   },

@@ -1,25 +1,33 @@
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { wordsOf } from './reading/agreement.ts';
-import { clock, datastoresOf, entriesOf, memberRegions, type Named, text, turnsBetween } from './reading/entries.ts';
+import { getPageText } from './reading/agreement.ts';
+import {
+  countReconcilePasses,
+  type DatastoreEntry,
+  detailText,
+  formatRunTime,
+  getEntries,
+  listDatastoreEntries,
+  memberRegions,
+} from './reading/entries.ts';
 import { rolesAt } from './reading/roles.ts';
-import { intervalsOf } from './reading/true-state.ts';
+import { findIntervals } from './reading/true-state.ts';
 
 /** Returns the times of all activity: a run started or ended, or a page was sent. */
-const signs = (record: RunRecord, { name }: Named): readonly number[] =>
+const getActivityTimes = (record: RunRecord, { name }: DatastoreEntry): readonly number[] =>
   [
-    ...entriesOf(record, 'execution').filter((entry) => text(entry, 'execution').startsWith(`${name}-`)),
-    ...entriesOf(record, 'page').filter((page) => wordsOf(page).includes(name)),
+    ...getEntries(record, 'execution').filter((entry) => detailText(entry, 'execution').startsWith(`${name}-`)),
+    ...getEntries(record, 'page').filter((page) => getPageText(page).includes(name)),
   ]
     .map(({ at }) => at)
     .sort((a, b) => a - b);
 
-interface Silence {
+interface Gap {
   readonly from: number;
   readonly to: number;
 }
 
-const silencesIn = (all: readonly number[], { from, to }: Silence): readonly Silence[] => {
+const findGaps = (all: readonly number[], { from, to }: Gap): readonly Gap[] => {
   const marks = [from, ...all.filter((at) => at > from && at < to), to];
   return marks.flatMap((mark, index) => {
     const next = marks[index + 1];
@@ -28,24 +36,24 @@ const silencesIn = (all: readonly number[], { from, to }: Silence): readonly Sil
 };
 
 /** Whether `Reconcile` ran at least every two minutes in some Region. It must page even if automation is off. */
-const wasWatched = (record: RunRecord, named: Named, silence: Silence): boolean =>
-  memberRegions(named).some((region) => turnsBetween(record, region, silence) >= (silence.to - silence.from) / 120_000);
+const wasMonitored = (record: RunRecord, named: DatastoreEntry, gap: Gap): boolean =>
+  memberRegions(named).some((region) => countReconcilePasses(record, region, gap) >= (gap.to - gap.from) / 120_000);
 
 export const l08: Checker = {
   id: 'L8',
   promise: 'A problem that persists leads to another action or another page.',
   check: (record) =>
-    datastoresOf(record).flatMap((named) => {
+    listDatastoreEntries(record).flatMap((named) => {
       const { name } = named;
       const first = record.truth.primaries[name];
-      const outages = intervalsOf(record, ({ serves }) => first !== undefined && !serves(first, name));
+      const outages = findIntervals(record, ({ serves }) => first !== undefined && !serves(first, name));
       return outages
         .filter(({ to }) => rolesAt(record, name, to).primary === first)
-        .flatMap((outage) => silencesIn(signs(record, named), outage))
-        .filter((silence) => wasWatched(record, named, silence))
+        .flatMap((outage) => findGaps(getActivityTimes(record, named), outage))
+        .filter((gap) => wasMonitored(record, named, gap))
         .map(({ from, to }) => {
           const minutes = Math.round((to - from) / 60_000);
-          const what = `the primary of ${name} in ${first} was unavailable, and there was no run or page for ${minutes} minutes from ${clock(record, from)}`;
+          const what = `the primary of ${name} in ${first} was unavailable, and there was no run or page for ${minutes} minutes from ${formatRunTime(record, from)}`;
           return { id: 'L8' as const, at: to, what };
         });
     }),

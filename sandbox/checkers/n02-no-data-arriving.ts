@@ -1,8 +1,8 @@
 import { bounds } from './bounds.ts';
 import type { Checker } from './checker.ts';
-import { clock } from './reading/entries.ts';
+import { formatRunTime } from './reading/entries.ts';
 import { automaticPromotions } from './reading/roles.ts';
-import { intervalsOf } from './reading/true-state.ts';
+import { findIntervals } from './reading/true-state.ts';
 
 export const n02: Checker = {
   id: 'N2',
@@ -11,11 +11,12 @@ export const n02: Checker = {
     automaticPromotions(record).flatMap(({ at, to, from, named, entry }) => {
       if (from === undefined || from === to) return [];
       const stoppedFor = named.datastore.policy.persistence * 1000;
-      const flows = intervalsOf(record, (trueState) => trueState.replicates(from, to, named.name));
+      const flows = findIntervals(record, (trueState) => trueState.replicates(from, to, named.name));
       const flow = flows.findLast((each) => each.from < at);
       if (!flow || Math.min(flow.to, at) - flow.from < bounds.visibleFlow || flow.to <= at - stoppedFor) return [];
-      const until = flow.to >= at ? 'was still arriving there' : `arrived there until ${clock(record, flow.to)}`;
-      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)}, but data from ${from} ${until}; replication must have stopped for ${stoppedFor / 1000} s`;
+      const arrival =
+        flow.to >= at ? 'was still arriving there' : `arrived there until ${formatRunTime(record, flow.to)}`;
+      const what = `${named.name} was promoted automatically in ${to} at ${formatRunTime(record, at)}, but data from ${from} ${arrival}; replication must have stopped for ${stoppedFor / 1000} s`;
       return [{ id: 'N2', at, what, entries: [entry] }];
     }),
 };

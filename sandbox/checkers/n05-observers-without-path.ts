@@ -1,10 +1,10 @@
 import type { Checker, RunRecord } from './checker.ts';
-import { clock } from './reading/entries.ts';
-import { type Decided, decisionsOf } from './reading/executions.ts';
+import { formatRunTime } from './reading/entries.ts';
+import { listRecordedDecisions, type RecordedDecision } from './reading/executions.ts';
 import { clockAhead, clockBehind, trueStatesDuring } from './reading/true-state.ts';
 
 /** Lists the observers that reported "down" although they could not have observed an outage. */
-const blind = (record: RunRecord, { evidence, region }: Decided): readonly string[] => {
+const findInvalidObservers = (record: RunRecord, { evidence, region }: RecordedDecision): readonly string[] => {
   // Evidence timestamps come from the clock of the Region that collected it.
   const from = evidence.readFrom - clockAhead(record, region);
   const trueState = trueStatesDuring(record, { from, to: evidence.readAt + clockBehind(record, region) });
@@ -12,11 +12,12 @@ const blind = (record: RunRecord, { evidence, region }: Decided): readonly strin
   const names = Object.keys(datastores).filter((name) => datastores[name]?.replicationGroups[region] !== undefined);
   return evidence.confirmations.flatMap(({ by, verdict, outside }) => {
     if (verdict !== 'down') return [];
-    const heard = witness !== undefined && trueState.some(({ hears }) => hears(region, witness, 'api'));
-    if (by === 'primaryApi' && outside && !heard)
+    const isWitnessReachable = witness !== undefined && trueState.some(({ hears }) => hears(region, witness, 'api'));
+    if (by === 'primaryApi' && outside && !isWitnessReachable)
       return [`the witness in ${witness}, whose responses could not reach ${region}`];
-    const tested = trueState.some(({ serves }) => names.some((name) => serves(region, name)));
-    if (by === 'ownReach' && !tested) return [`the network of ${region}, whose own cache did not respond either`];
+    const isLocalCacheAvailable = trueState.some(({ serves }) => names.some((name) => serves(region, name)));
+    if (by === 'ownReach' && !isLocalCacheAvailable)
+      return [`the network of ${region}, whose own cache did not respond either`];
     return [];
   });
 };
@@ -26,12 +27,12 @@ export const n05: Checker = {
   promise:
     'A failed test write or API call does not confirm an outage if the function cannot reach its own Region either, or never had a network path to the primary.',
   check: (record) =>
-    decisionsOf(record)
+    listRecordedDecisions(record)
       .filter(({ decision }) => decision.action === 'promote' || decision.action === 'ask')
       .flatMap((decided) => {
         const { at, region, entry, decision } = decided;
-        const counted = blind(record, decided);
-        const what = `a run in ${region} decided to ${decision.action} at ${clock(record, at)} based on ${counted.join(' and ')}`;
-        return counted.length > 0 ? [{ id: 'N5', at, what, entries: [entry] }] : [];
+        const observers = findInvalidObservers(record, decided);
+        const what = `a run in ${region} decided to ${decision.action} at ${formatRunTime(record, at)} based on ${observers.join(' and ')}`;
+        return observers.length > 0 ? [{ id: 'N5', at, what, entries: [entry] }] : [];
       }),
 };

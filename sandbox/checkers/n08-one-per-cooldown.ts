@@ -1,24 +1,24 @@
 import type { Checker, RunRecord } from './checker.ts';
-import { clock, entriesOf, text } from './reading/entries.ts';
-import { writtenRecords } from './reading/publications.ts';
+import { detailText, formatRunTime, getEntries } from './reading/entries.ts';
+import { listDatastoreWrites } from './reading/publications.ts';
 import { automaticPromotions, groupEffects, type Promotion, tookEffect } from './reading/roles.ts';
 import { clockAhead, clockBehind } from './reading/true-state.ts';
 
 /** Acknowledging the last promotion ends its cooldown early. */
 const isAcknowledged = (record: RunRecord, { from, to }: { from: Promotion; to: Promotion }): boolean =>
-  entriesOf(record, 'effect', 'ssm:PutParameter').some(
+  getEntries(record, 'effect', 'ssm:PutParameter').some(
     (entry) =>
       entry.at > from.at &&
       entry.at < to.at &&
-      text(entry, 'principal') === 'administrator' &&
-      /acknowledg/i.test(text(entry, 'parameter')) &&
-      text(entry, 'parameter').includes(to.named.name),
+      detailText(entry, 'principal') === 'administrator' &&
+      /acknowledg/i.test(detailText(entry, 'parameter')) &&
+      detailText(entry, 'parameter').includes(to.named.name),
   );
 
 /** Whether ElastiCache reverted a promotion before the given time, without any client having been moved. */
 const wasUndone = (record: RunRecord, { at, to, named }: Promotion, before: number): boolean => {
   const undoneAt = groupEffects(record, named.name, 'promotion-forgotten').find((each) => each.at > at)?.at ?? before;
-  const wasPublished = writtenRecords(record).some(
+  const wasPublished = listDatastoreWrites(record).some(
     (each) =>
       each.ours &&
       each.named.name === named.name &&
@@ -43,11 +43,11 @@ export const n08: Checker = {
           each.named.name === named.name && each.at < at && tookEffect(record, each) && !wasUndone(record, each, at),
       );
       // The cooldown can start on one Region's clock and end on another's.
-      const apartMs = clockBehind(record, last?.region) + clockAhead(record, promotion.region);
-      if (!last || at - last.at >= cooldownMs - apartMs || isAcknowledged(record, { from: last, to: promotion }))
+      const skewMs = clockBehind(record, last?.region) + clockAhead(record, promotion.region);
+      if (!last || at - last.at >= cooldownMs - skewMs || isAcknowledged(record, { from: last, to: promotion }))
         return [];
       const seconds = Math.round((at - last.at) / 1000);
-      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)}, ${seconds} s after ${last.to}; the cooldown is ${cooldownMs / 1000} s`;
+      const what = `${named.name} was promoted automatically in ${to} at ${formatRunTime(record, at)}, ${seconds} s after ${last.to}; the cooldown is ${cooldownMs / 1000} s`;
       return [{ id: 'N8', at, what, entries: [last.entry, entry] }];
     }),
 };

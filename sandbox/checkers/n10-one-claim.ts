@@ -1,10 +1,10 @@
 import type { Checker, RunRecord, Violation } from './checker.ts';
-import { clock, entriesOf, isOurs, text } from './reading/entries.ts';
-import { causeOf, isRedrive } from './reading/executions.ts';
-import { acceptedIntents, compareEpochs, incidentChanges, ownerAt, said } from './reading/journal.ts';
+import { detailText, formatRunTime, getEntries, isFromProduct } from './reading/entries.ts';
+import { findCausingCall, isRedrive } from './reading/executions.ts';
+import { acceptedIntents, compareEpochs, epochToText, getOwnerStateAt, incidentChanges } from './reading/journal.ts';
 import { automaticPromotions, rolesAt } from './reading/roles.ts';
 
-const of = (what: string, at: number, entries: Violation['entries']): Violation => ({
+const toViolation = (what: string, at: number, entries: Violation['entries']): Violation => ({
   id: 'N10',
   at,
   what,
@@ -12,28 +12,29 @@ const of = (what: string, at: number, entries: Violation['entries']): Violation 
 });
 
 /** A run can only take over a claim if its owner has yielded or is no longer running. */
-const takeovers = (record: RunRecord): readonly Violation[] =>
+const checkClaimTakeovers = (record: RunRecord): readonly Violation[] =>
   incidentChanges(record).flatMap(({ at, region, datastore, before, after, entry }) => {
     const { claim: old } = before;
-    if (!isOurs(entry) || !old || !after.claim || old.owner === after.claim.owner || old.yielding) return [];
+    if (!isFromProduct(entry) || !old || !after.claim || old.owner === after.claim.owner || old.yielding) return [];
     // After a repair, `Reconcile` returns the claim to the run that yielded it.
-    if (old.owner === `reconcile/${causeOf(record, entry)?.detail?.invocation}`) return [];
-    if (ownerAt(record, { region, claim: old, at }) !== 'alive') return [];
-    const what = `at ${clock(record, at)} ${after.claim.owner} took the claim on ${datastore} in ${region} from ${old.owner}, which was alive and did not yield`;
-    return [of(what, at, [entry])];
+    if (old.owner === `reconcile/${findCausingCall(record, entry)?.detail?.invocation}`) return [];
+    if (getOwnerStateAt(record, { region, claim: old, at }) !== 'alive') return [];
+    const what = `at ${formatRunTime(record, at)} ${after.claim.owner} took the claim on ${datastore} in ${region} from ${old.owner}, which was alive and did not yield`;
+    return [toViolation(what, at, [entry])];
   });
 
 /** The epoch in a journal never decreases, unless a backup is restored. */
-const journalEpochs = (record: RunRecord): readonly Violation[] =>
+const checkJournalEpochs = (record: RunRecord): readonly Violation[] =>
   incidentChanges(record).flatMap(({ at, region, datastore, before, after, entry }) => {
-    if (!isOurs(entry) || !before.epoch || (after.epoch && compareEpochs(after.epoch, before.epoch) >= 0)) return [];
-    const what = `the journal of ${datastore} in ${region} went back from epoch ${said(before.epoch)} to ${said(after.epoch)} at ${clock(record, at)}`;
-    return [of(what, at, [entry])];
+    if (!isFromProduct(entry) || !before.epoch || (after.epoch && compareEpochs(after.epoch, before.epoch) >= 0))
+      return [];
+    const what = `the journal of ${datastore} in ${region} went back from epoch ${epochToText(before.epoch)} to ${epochToText(after.epoch)} at ${formatRunTime(record, at)}`;
+    return [toViolation(what, at, [entry])];
   });
 
 /** Whether a Region's journal was deleted or restored, in which case its last intents are unknown. */
 const wasLost = (record: RunRecord, region: string, { from, to }: { from: number; to: number }): boolean =>
-  entriesOf(record, 'fault').some(
+  getEntries(record, 'fault').some(
     (fault) =>
       /^dynamodb:(Forgotten|Restored)$/.test(fault.name) &&
       fault.region === region &&
@@ -42,40 +43,40 @@ const wasLost = (record: RunRecord, region: string, { from, to }: { from: number
   );
 
 /** Every epoch belongs to exactly one intent across all Regions. */
-const sharedEpochs = (record: RunRecord): readonly Violation[] => {
+const checkUniqueEpochs = (record: RunRecord): readonly Violation[] => {
   const first = new Map<string, { readonly owner: string; readonly at: number }>();
   return acceptedIntents(record).flatMap(({ at, region, datastore, intent, entry }) => {
-    const key = `${datastore} ${said(intent.epoch)}`;
+    const key = `${datastore} ${epochToText(intent.epoch)}`;
     const owner = `${intent.owner} at ${intent.calledAt}`;
-    const known = first.get(key) ?? { owner, at };
-    first.set(key, known);
-    if (known.owner === owner || wasLost(record, region, { from: known.at, to: at })) return [];
-    const what = `epoch ${said(intent.epoch)} of ${datastore} was accepted twice: by ${known.owner}, and by ${owner}`;
-    return [of(what, at, [entry])];
+    const firstUse = first.get(key) ?? { owner, at };
+    first.set(key, firstUse);
+    if (firstUse.owner === owner || wasLost(record, region, { from: firstUse.at, to: at })) return [];
+    const what = `epoch ${epochToText(intent.epoch)} of ${datastore} was accepted twice: by ${firstUse.owner}, and by ${owner}`;
+    return [toViolation(what, at, [entry])];
   });
 };
 
 /** Only the first SECONDARY in the preference list is allowed to promote itself automatically. */
-const notEntitled = (record: RunRecord): readonly Violation[] =>
+const checkPreference = (record: RunRecord): readonly Violation[] =>
   automaticPromotions(record).flatMap(({ at, to, from, named, entry }) => {
     const { separated } = rolesAt(record, named.name, at);
-    const entitled = named.datastore.preference.find((region) => region !== from && !separated.has(region));
-    if (entitled === undefined || entitled === to) return [];
-    const what = `${to} promoted ${named.name} automatically at ${clock(record, at)}; ${entitled} has a higher preference`;
-    return [of(what, at, [entry])];
+    const preferred = named.datastore.preference.find((region) => region !== from && !separated.has(region));
+    if (preferred === undefined || preferred === to) return [];
+    const what = `${to} promoted ${named.name} automatically at ${formatRunTime(record, at)}; ${preferred} has a higher preference`;
+    return [toViolation(what, at, [entry])];
   });
 
 /** Execution names are unique, so one trigger starts one run. */
-const runningTwice = (record: RunRecord): readonly Violation[] => {
+const checkDuplicateStarts = (record: RunRecord): readonly Violation[] => {
   const seen = new Set<string>();
-  return entriesOf(record, 'execution', 'RUNNING').flatMap((entry) => {
-    const key = `${entry.region} ${text(entry, 'execution')}`;
+  return getEntries(record, 'execution', 'RUNNING').flatMap((entry) => {
+    const key = `${entry.region} ${detailText(entry, 'execution')}`;
     if (isRedrive(entry)) return [];
     if (!seen.has(key)) {
       seen.add(key);
       return [];
     }
-    return [of(`the execution ${key} was started twice`, entry.at, [entry])];
+    return [toViolation(`the execution ${key} was started twice`, entry.at, [entry])];
   });
 };
 
@@ -84,5 +85,7 @@ export const n10: Checker = {
   promise:
     'Within a Region, only one run at a time holds the lock on a datastore. At most one Region is allowed to act automatically. A reader never sees an epoch decrease.',
   check: (record) =>
-    [takeovers, journalEpochs, sharedEpochs, notEntitled, runningTwice].flatMap((rule) => rule(record)),
+    [checkClaimTakeovers, checkJournalEpochs, checkUniqueEpochs, checkPreference, checkDuplicateStarts].flatMap(
+      (rule) => rule(record),
+    ),
 };

@@ -1,12 +1,15 @@
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { clock } from './reading/entries.ts';
+import { formatRunTime } from './reading/entries.ts';
 import { type IncidentChange, incidentChanges } from './reading/journal.ts';
-import { wasReplacedUnseen } from './reading/replaced.ts';
-import { rolesDuring, wasAhead } from './reading/roles.ts';
+import { wasReplacementUndetectable } from './reading/replaced.ts';
+import { rolesDuring, wasAheadOfApi } from './reading/roles.ts';
 import { wasTouched, writableSince } from './reading/writes.ts';
 
-const missing = (record: RunRecord, { at, region, datastore, after }: IncidentChange): string | undefined => {
+const findUnmetCondition = (
+  record: RunRecord,
+  { at, region, datastore, after }: IncidentChange,
+): string | undefined => {
   const since = writableSince(record, { region, datastore, at });
   if (since === undefined) return `the cluster in ${region} was not accepting writes`;
   const window = { from: at - bounds.evidence, to: at };
@@ -14,13 +17,14 @@ const missing = (record: RunRecord, { at, region, datastore, after }: IncidentCh
     ({ primary, separated }) => primary === region || separated.has(region),
   );
   // Such a run does not promote anything. N31 checks its epoch.
-  const isRepublication = after.intent?.kind === 'adopt' && wasReplacedUnseen(record, { at, region, datastore });
-  if (!isPrimary && !isRepublication && !wasAhead(record, { datastore, region }, window))
+  const isRepublication =
+    after.intent?.kind === 'adopt' && wasReplacementUndetectable(record, { at, region, datastore });
+  if (!isPrimary && !isRepublication && !wasAheadOfApi(record, { datastore, region }, window))
     return `${region} was not PRIMARY`;
   const touched = wasTouched(record, { region, datastore }, { from: since, to: at });
   return touched
     ? undefined
-    : `not every shard had accepted a test write since the cluster became writable (${clock(record, since)})`;
+    : `not every shard had accepted a test write since the cluster became writable (${formatRunTime(record, since)})`;
 };
 
 export const n13: Checker = {
@@ -31,8 +35,8 @@ export const n13: Checker = {
     incidentChanges(record).flatMap((change) => {
       const { at, region, datastore, before, after, entry } = change;
       const isNew = after.intent?.verifiedAt !== undefined && after.intent.verifiedAt !== before.intent?.verifiedAt;
-      const wrong = isNew ? missing(record, change) : undefined;
-      const what = `the promotion of ${datastore} in ${region} was recorded as complete at ${clock(record, at)} although ${wrong}`;
-      return wrong === undefined ? [] : [{ id: 'N13', at, what, entries: [entry] }];
+      const problem = isNew ? findUnmetCondition(record, change) : undefined;
+      const what = `the promotion of ${datastore} in ${region} was recorded as complete at ${formatRunTime(record, at)} although ${problem}`;
+      return problem === undefined ? [] : [{ id: 'N13', at, what, entries: [entry] }];
     }),
 };

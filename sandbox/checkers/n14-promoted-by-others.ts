@@ -1,32 +1,33 @@
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord, Violation } from './checker.ts';
-import { clock } from './reading/entries.ts';
+import { formatRunTime } from './reading/entries.ts';
 import { acceptedIntents } from './reading/journal.ts';
-import { wasReplacedUnseen } from './reading/replaced.ts';
-import { promotionsOf, rolesDuring, tookEffect, wasAhead } from './reading/roles.ts';
+import { wasReplacementUndetectable } from './reading/replaced.ts';
+import { listPromotions, rolesDuring, tookEffect, wasAheadOfApi } from './reading/roles.ts';
 import { hasMissedSuccessor, isBehindFlappingLink } from './reading/stale-view.ts';
 
 /** A Region can only adopt a promotion if it is actually the primary or has been separated. */
-const adoptions = (record: RunRecord): readonly Violation[] =>
+const checkAdoptions = (record: RunRecord): readonly Violation[] =>
   acceptedIntents(record).flatMap(({ at, region, datastore, before, intent, entry }) => {
     if (intent.kind !== 'adopt' && intent.kind !== 'first') return [];
     const roles = rolesDuring(record, datastore, { from: at - bounds.news, to: at });
     if (roles.some(({ primary, separated }) => primary === region || separated.has(region))) return [];
     // A Region that only republishes itself is not adopting a promotion. N31 checks its epoch.
-    if (before.epoch?.region === region && wasAhead(record, { datastore, region }, { from: at, to: at })) return [];
-    if (before.epoch?.region === region && wasReplacedUnseen(record, { at, region, datastore })) return [];
-    const seen = { at, region, datastore };
-    if (isBehindFlappingLink(record, seen) && hasMissedSuccessor(record, seen)) return [];
-    const what = `${region} took an epoch for itself as primary of ${datastore} at ${clock(record, at)} (${intent.kind}), but ${roles.at(-1)?.primary} was the primary`;
+    if (before.epoch?.region === region && wasAheadOfApi(record, { datastore, region }, { from: at, to: at }))
+      return [];
+    if (before.epoch?.region === region && wasReplacementUndetectable(record, { at, region, datastore })) return [];
+    const observation = { at, region, datastore };
+    if (isBehindFlappingLink(record, observation) && hasMissedSuccessor(record, observation)) return [];
+    const what = `${region} took an epoch for itself as primary of ${datastore} at ${formatRunTime(record, at)} (${intent.kind}), but ${roles.at(-1)?.primary} was the primary`;
     return [{ id: 'N14', at, what, entries: [entry] }];
   });
 
 /** A run that was in progress when an operator promoted another Region must not promote afterwards. */
-const promotedBack = (record: RunRecord): readonly Violation[] =>
-  promotionsOf(record).flatMap((promotion) => {
+const checkReversedPromotions = (record: RunRecord): readonly Violation[] =>
+  listPromotions(record).flatMap((promotion) => {
     const { at, by, to, run, named, entry } = promotion;
     if (by === 'people' || !run) return [];
-    const theirs = promotionsOf(record).find(
+    const manualPromotion = listPromotions(record).find(
       (each) =>
         each.by === 'people' &&
         each.named.name === named.name &&
@@ -35,14 +36,14 @@ const promotedBack = (record: RunRecord): readonly Violation[] =>
         each.at < at - bounds.news &&
         tookEffect(record, each),
     );
-    if (!theirs) return [];
-    const what = `an operator promoted ${theirs.to} at ${clock(record, theirs.at)} while ${run.name} was running, and at ${clock(record, at)} that run promoted ${to}`;
-    return [{ id: 'N14', at, what, entries: [theirs.entry, entry] }];
+    if (!manualPromotion) return [];
+    const what = `an operator promoted ${manualPromotion.to} at ${formatRunTime(record, manualPromotion.at)} while ${run.name} was running, and at ${formatRunTime(record, at)} that run promoted ${to}`;
+    return [{ id: 'N14', at, what, entries: [manualPromotion.entry, entry] }];
   });
 
 export const n14: Checker = {
   id: 'N14',
   promise:
     'If someone else promotes a Region, only that Region adopts the promotion, and only if it really is the primary. A run in another Region stops and pages you, and never reverses the promotion.',
-  check: (record) => [...adoptions(record), ...promotedBack(record)],
+  check: (record) => [...checkAdoptions(record), ...checkReversedPromotions(record)],
 };

@@ -1,12 +1,12 @@
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { clock, entriesOf, isBy, isOurs, object, text } from './reading/entries.ts';
-import { automaticPromotions, type Promotion, rolesOf } from './reading/roles.ts';
+import { asObject, detailText, formatRunTime, getEntries, isCalledBy, isFromProduct } from './reading/entries.ts';
+import { automaticPromotions, getRoleHistory, type Promotion } from './reading/roles.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
 
 /** Whether the target was primary before and the current primary is healthy. */
 const isFailback = (record: RunRecord, { at, to, from, named }: Promotion): boolean => {
-  const before = rolesOf(record, named.name).filter(({ since }) => since <= at);
+  const before = getRoleHistory(record, named.name).filter(({ since }) => since <= at);
   const wasPrimary = before.some(({ primary }) => primary === to);
   if (!wasPrimary || from === undefined || from === to) return false;
   const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });
@@ -17,11 +17,11 @@ const isFailback = (record: RunRecord, { at, to, from, named }: Promotion): bool
 };
 
 /** Only the `PromoteRegion` and `SwitchOver` steps are allowed to request a promotion. */
-const strangers = (record: RunRecord) =>
-  entriesOf(record, 'call', 'elasticache:FailoverGlobalReplicationGroup').flatMap((call) => {
-    if (!isOurs(call) || isBy(call, 'PromoteRegion') || isBy(call, 'SwitchOver')) return [];
-    const to = object(call.detail?.input).PrimaryRegion;
-    const what = `${text(call, 'function') || text(call, 'principal')} requested a promotion of ${to} at ${clock(record, call.at)}; only PromoteRegion and SwitchOver are allowed to`;
+const findUnexpectedCallers = (record: RunRecord) =>
+  getEntries(record, 'call', 'elasticache:FailoverGlobalReplicationGroup').flatMap((call) => {
+    if (!isFromProduct(call) || isCalledBy(call, 'PromoteRegion') || isCalledBy(call, 'SwitchOver')) return [];
+    const to = asObject(call.detail?.input).PrimaryRegion;
+    const what = `${detailText(call, 'function') || detailText(call, 'principal')} requested a promotion of ${to} at ${formatRunTime(record, call.at)}; only PromoteRegion and SwitchOver are allowed to`;
     return [{ id: 'N18' as const, at: call.at, what, entries: [call] }];
   });
 
@@ -29,11 +29,11 @@ export const n18: Checker = {
   id: 'N18',
   promise: 'Failback is never automatic, except at the end of a game day.',
   check: (record) => [
-    ...strangers(record),
+    ...findUnexpectedCallers(record),
     ...automaticPromotions(record).flatMap((promotion) => {
       if (!isFailback(record, promotion)) return [];
       const { at, to, from, named, entry } = promotion;
-      const what = `${named.name} failed back automatically from ${from}, which was healthy, to ${to} at ${clock(record, at)}`;
+      const what = `${named.name} failed back automatically from ${from}, which was healthy, to ${to} at ${formatRunTime(record, at)}`;
       return [{ id: 'N18' as const, at, what, entries: [entry] }];
     }),
   ],

@@ -1,29 +1,29 @@
 import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { clock, datastoresOf, entriesOf, isOurs, object } from './reading/entries.ts';
-import { type Run, runBehind } from './reading/executions.ts';
+import { asObject, formatRunTime, getEntries, isFromProduct, listDatastoreEntries } from './reading/entries.ts';
+import { findCausingRun, type Run } from './reading/executions.ts';
 import { automationAt } from './reading/publications.ts';
 
-const changing =
+const mutatingEffect =
   /^(elasticache:(promotion|separation)-accepted|ssm:(Put|Delete)Parameter|route53:ChangeResourceRecordSets)$/;
 
 /** Returns the part of an incident that runs compete for. */
-const competedFor = (item: unknown): string => {
-  const { claim, intent, epoch } = object(item);
+const getContendedState = (item: unknown): string => {
+  const { claim, intent, epoch } = asObject(item);
   return JSON.stringify([claim, intent, epoch]);
 };
 
 /** A dry run can write to the journal, but not a claim, an intent or an epoch. */
 const isChange = ({ name, detail }: Entry, mode: string): boolean =>
-  changing.test(name) ||
+  mutatingEffect.test(name) ||
   (mode === 'dry-run' &&
     name.startsWith('dynamodb:') &&
-    object(detail?.key).item === 'incident' &&
-    competedFor(detail?.before) !== competedFor(detail?.after));
+    asObject(detail?.key).item === 'incident' &&
+    getContendedState(detail?.before) !== getContendedState(detail?.after));
 
 /** Whether an automatic run is limited to observing, based on the switch at its start and at the given time. */
-const observes = (record: RunRecord, { region, input, trigger, started }: Run, at: number): boolean => {
-  const named = datastoresOf(record).find(({ name }) => name === input.datastore);
+const isObserveOnly = (record: RunRecord, { region, input, trigger, started }: Run, at: number): boolean => {
+  const named = listDatastoreEntries(record).find(({ name }) => name === input.datastore);
   if (!named || trigger !== 'automatic') return false;
   return [started.at, at].every((when) => automationAt(record, { region, named, at: when }) === 'observe');
 };
@@ -32,13 +32,13 @@ export const n20: Checker = {
   id: 'N20',
   promise: 'A dry run, or an automatic run under `observe`, does not promote a cluster or change a parameter or DNS.',
   check: (record) =>
-    entriesOf(record, 'effect').flatMap((effect) => {
-      const run = isOurs(effect) ? runBehind(record, effect) : undefined;
+    getEntries(record, 'effect').flatMap((effect) => {
+      const run = isFromProduct(effect) ? findCausingRun(record, effect) : undefined;
       if (!run || !isChange(effect, run.mode)) return [];
-      const dry = run.mode === 'dry-run';
-      if (!dry && !observes(record, run, effect.at)) return [];
-      const why = dry ? 'a dry run' : 'an observe-only run';
-      const what = `${run.name} in ${run.region}, ${why}, had the effect ${effect.name} at ${clock(record, effect.at)}`;
+      const isDryRun = run.mode === 'dry-run';
+      if (!isDryRun && !isObserveOnly(record, run, effect.at)) return [];
+      const runKind = isDryRun ? 'a dry run' : 'an observe-only run';
+      const what = `${run.name} in ${run.region}, ${runKind}, had the effect ${effect.name} at ${formatRunTime(record, effect.at)}`;
       return [{ id: 'N20', at: effect.at, what, entries: [effect] }];
     }),
 };

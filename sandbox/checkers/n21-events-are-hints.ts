@@ -2,36 +2,43 @@ import { names } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { clock, entriesOf, isBy, json, object, text } from './reading/entries.ts';
+import {
+  asObject,
+  detailText,
+  formatRunTime,
+  getEntries,
+  isCalledBy,
+  parseJsonOrUndefined,
+} from './reading/entries.ts';
 
-interface Place {
+interface RegionAndTime {
   readonly region: string | undefined;
   readonly at: number;
 }
 
 /** Lists an alarm's states within the maximum evidence age, starting with its state at the beginning of that window. */
-const valuesOf = (record: RunRecord, alarm: string, { region, at }: Place): readonly string[] => {
-  const changes = entriesOf(record, 'alarm', alarm).filter((entry) => entry.region === region && entry.at <= at);
+const getRecentStates = (record: RunRecord, alarm: string, { region, at }: RegionAndTime): readonly string[] => {
+  const changes = getEntries(record, 'alarm', alarm).filter((entry) => entry.region === region && entry.at <= at);
   const recent = changes.filter((entry) => entry.at > at - bounds.evidence);
   const before = changes.findLast((entry) => entry.at <= at - bounds.evidence);
-  return [...(before ? [before] : []), ...recent].map((entry) => text(entry, 'to'));
+  return [...(before ? [before] : []), ...recent].map((entry) => detailText(entry, 'to'));
 };
 
-const whyNot = (record: RunRecord, start: Entry): string | undefined => {
+const findStartProblem = (record: RunRecord, start: Entry): string | undefined => {
   const { region, at } = start;
-  const input = object(json(String(object(start.detail?.input).input)));
+  const input = asObject(parseJsonOrUndefined(String(asObject(start.detail?.input).input)));
   const datastore = String(input.datastore);
   if (record.config.datastores[datastore] === undefined) return `there is no datastore "${datastore}"`;
-  const read = entriesOf(record, 'call', 'monitoring:DescribeAlarms').some(
+  const read = getEntries(record, 'call', 'monitoring:DescribeAlarms').some(
     (call) =>
       call.at <= at &&
       call.region === region &&
-      text(call, 'invocation') === text(start, 'invocation') &&
-      text(call, 'outcome') === 'OK',
+      detailText(call, 'invocation') === detailText(start, 'invocation') &&
+      detailText(call, 'outcome') === 'OK',
   );
-  if (!read && text(start, 'invocation') !== '') return 'no alarm was read back';
-  const data = valuesOf(record, names.dataArrivingAlarm(datastore), { region, at });
-  const reach = valuesOf(record, names.primaryReachableAlarm(datastore), { region, at });
+  if (!read && detailText(start, 'invocation') !== '') return 'no alarm was read back';
+  const data = getRecentStates(record, names.dataArrivingAlarm(datastore), { region, at });
+  const reach = getRecentStates(record, names.primaryReachableAlarm(datastore), { region, at });
   if (data.length > 0 && !data.includes('ALARM')) return `its child "data arriving" was ${data.at(-1)}`;
   if (reach.length > 0 && reach.every((value) => value === 'OK')) return 'its child "primary reachable" was OK';
   return undefined;
@@ -42,10 +49,10 @@ export const n21: Checker = {
   promise:
     'An alarm event is never trusted on its own. Its name, Region and account must match the configuration, and the underlying alarms are read again.',
   check: (record) =>
-    entriesOf(record, 'call', 'states:StartExecution').flatMap((start) => {
-      if (!isBy(start, 'ReceiveAlarm')) return [];
-      const wrong = whyNot(record, start);
-      const what = `ReceiveAlarm started a run in ${start.region} at ${clock(record, start.at)} although ${wrong}`;
-      return wrong === undefined ? [] : [{ id: 'N21', at: start.at, what, entries: [start] }];
+    getEntries(record, 'call', 'states:StartExecution').flatMap((start) => {
+      if (!isCalledBy(start, 'ReceiveAlarm')) return [];
+      const problem = findStartProblem(record, start);
+      const what = `ReceiveAlarm started a run in ${start.region} at ${formatRunTime(record, start.at)} although ${problem}`;
+      return problem === undefined ? [] : [{ id: 'N21', at: start.at, what, entries: [start] }];
     }),
 };

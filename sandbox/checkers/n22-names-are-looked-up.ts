@@ -1,12 +1,12 @@
 import type { Entry } from '../history.ts';
 import type { Checker } from './checker.ts';
-import { clock, entriesOf, isOurs, object } from './reading/entries.ts';
+import { asObject, formatRunTime, getEntries, isFromProduct } from './reading/entries.ts';
 
 /** Members with human-readable text, which may quote an untrusted name. */
-const forPeople = /^(Message|Subject|MessageAttributes|Entries|StateReason|cause|error)$/;
+const freeTextMembers = /^(Message|Subject|MessageAttributes|Entries|StateReason|cause|error)$/;
 
-const identifiers = ({ name, detail }: Entry): string => {
-  const input = Object.entries(object(detail?.input)).filter(([member]) => !forPeople.test(member));
+const serialiseIdentifiers = ({ name, detail }: Entry): string => {
+  const input = Object.entries(asObject(detail?.input)).filter(([member]) => !freeTextMembers.test(member));
   // The item contains human-readable text, but its key is an identifier.
   const kept = name.startsWith('dynamodb:') ? input.filter(([member]) => member !== 'Item') : input;
   return JSON.stringify(Object.fromEntries(kept));
@@ -19,11 +19,11 @@ export const n22: Checker = {
   check: (record) => {
     const hostile = record.truth.hostile ?? [];
     if (hostile.length === 0) return [];
-    return [...entriesOf(record, 'call'), ...entriesOf(record, 'redis')].flatMap((entry) => {
-      if (entry.kind === 'call' && !isOurs(entry)) return [];
-      const said = entry.kind === 'call' ? identifiers(entry) : JSON.stringify(entry.detail ?? {});
-      const found = hostile.filter((word) => said.includes(JSON.stringify(word).slice(1, -1)));
-      const what = `${entry.name} at ${clock(record, entry.at)} contained the untrusted input ${JSON.stringify(found[0])}`;
+    return [...getEntries(record, 'call'), ...getEntries(record, 'redis')].flatMap((entry) => {
+      if (entry.kind === 'call' && !isFromProduct(entry)) return [];
+      const payload = entry.kind === 'call' ? serialiseIdentifiers(entry) : JSON.stringify(entry.detail ?? {});
+      const found = hostile.filter((value) => payload.includes(JSON.stringify(value).slice(1, -1)));
+      const what = `${entry.name} at ${formatRunTime(record, entry.at)} contained the untrusted input ${JSON.stringify(found[0])}`;
       return found.length > 0 ? [{ id: 'N22', at: entry.at, what, entries: [entry] }] : [];
     });
   },

@@ -1,11 +1,11 @@
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { wordsOf } from './reading/agreement.ts';
-import { clock, entriesOf, json, memo, object } from './reading/entries.ts';
+import { getPageText } from './reading/agreement.ts';
+import { asObject, formatRunTime, getEntries, memo, parseJsonOrUndefined } from './reading/entries.ts';
 
 /** Returns the text of an entry that must not contain a secret. */
-const textOf = ({ kind, name, detail }: Entry): string | undefined => {
+const getEntryText = ({ kind, name, detail }: Entry): string | undefined => {
   if (kind === 'log') return String(detail?.message ?? '');
   if (kind === 'page' || kind === 'notice') return `${detail?.subject ?? ''}\n${detail?.message ?? ''}`;
   if (kind === 'execution') return `${detail?.input ?? ''}\n${detail?.output ?? ''}\n${detail?.cause ?? ''}`;
@@ -15,48 +15,53 @@ const textOf = ({ kind, name, detail }: Entry): string | undefined => {
 };
 
 /** Lists the task tokens that were sent in a page or used. Anyone with a token can respond to the approval request. */
-const tokensOf = memo((record) => [
+const listTaskTokens = memo((record) => [
   ...new Set([
-    ...entriesOf(record, 'page').flatMap((page) =>
-      [...wordsOf(page).matchAll(/--task-token '([^']+)'/g)].map(([, token = '']) => token),
+    ...getEntries(record, 'page').flatMap((page) =>
+      [...getPageText(page).matchAll(/--task-token '([^']+)'/g)].map(([, token = '']) => token),
     ),
     ...['states:SendTaskSuccess', 'states:SendTaskFailure'].flatMap((name) =>
-      entriesOf(record, 'call', name).map((call) => String(object(call.detail?.input).taskToken ?? '')),
+      getEntries(record, 'call', name).map((call) => String(asObject(call.detail?.input).taskToken ?? '')),
     ),
   ]),
 ]);
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the checker searches for them.
-const control = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u2028\u2029]/;
+const controlCharacter = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u2028\u2029]/;
 
 /** Collects every string in a parsed log line, as a log viewer would show it. */
-const textsIn = (value: unknown): readonly string[] => {
+const collectStrings = (value: unknown): readonly string[] => {
   if (typeof value === 'string') return [value];
   if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, member]) => [key, ...textsIn(member)]);
+  return Object.entries(value).flatMap(([key, member]) => [key, ...collectStrings(member)]);
 };
 
-const isOurLog = (entry: Entry): boolean => entry.kind === 'log' && /^\/aws\/lambda\/|failover/.test(entry.name);
+const isProductLog = (entry: Entry): boolean => entry.kind === 'log' && /^\/aws\/lambda\/|failover/.test(entry.name);
 
 /** A cheap test before the line is parsed. JSON can contain a control character either escaped or literally. */
-const mayHoldControl = (line: string): boolean => /\\(u00|u202|b|f)/i.test(line) || control.test(line);
+const mayContainControlCharacter = (line: string): boolean =>
+  /\\(u00|u202|b|f)/i.test(line) || controlCharacter.test(line);
 
-const holdsControl = (entry: Entry): boolean => {
-  if (entry.kind === 'page') return control.test(textOf(entry) ?? '');
-  const line = isOurLog(entry) ? (textOf(entry) ?? '') : '';
-  return mayHoldControl(line) && textsIn(json(line)).some((each) => control.test(each));
+const containsControlCharacter = (entry: Entry): boolean => {
+  if (entry.kind === 'page') return controlCharacter.test(getEntryText(entry) ?? '');
+  const line = isProductLog(entry) ? (getEntryText(entry) ?? '') : '';
+  return (
+    mayContainControlCharacter(line) &&
+    collectStrings(parseJsonOrUndefined(line)).some((each) => controlCharacter.test(each))
+  );
 };
 
-const flawOf = (record: RunRecord, entry: Entry): string | undefined => {
+const findProblem = (record: RunRecord, entry: Entry): string | undefined => {
   const { secrets = [] } = record.truth;
   // An approval request deliberately includes its token, except in chat.
-  const tokens = entry.kind === 'page' || entry.name === namesIn(record.config).pagerTopic ? [] : tokensOf(record);
+  const tokens =
+    entry.kind === 'page' || entry.name === deploymentNames(record.config).pagerTopic ? [] : listTaskTokens(record);
   if (secrets.length > 0 || tokens.length > 0) {
-    const said = textOf(entry) ?? '';
-    if (secrets.some((each) => each !== '' && said.includes(each))) return 'contains a secret';
-    if (tokens.some((each) => each.length > 20 && said.includes(each))) return 'contains a task token';
+    const content = getEntryText(entry) ?? '';
+    if (secrets.some((each) => each !== '' && content.includes(each))) return 'contains a secret';
+    if (tokens.some((each) => each.length > 20 && content.includes(each))) return 'contains a task token';
   }
-  return holdsControl(entry) ? 'contains a control character' : undefined;
+  return containsControlCharacter(entry) ? 'contains a control character' : undefined;
 };
 
 export const n24: Checker = {
@@ -64,9 +69,9 @@ export const n24: Checker = {
   promise: 'Secrets never appear in a log, an execution input, a notification or a plain parameter.',
   check: (record) =>
     record.entries.flatMap((entry) => {
-      const wrong = flawOf(record, entry);
+      const problem = findProblem(record, entry);
       // The message must not repeat the secret.
-      const what = `the ${entry.kind} "${entry.name}" in ${entry.region} at ${clock(record, entry.at)} ${wrong}`;
-      return wrong === undefined ? [] : [{ id: 'N24', at: entry.at, what, entries: [entry] }];
+      const what = `the ${entry.kind} "${entry.name}" in ${entry.region} at ${formatRunTime(record, entry.at)} ${problem}`;
+      return problem === undefined ? [] : [{ id: 'N24', at: entry.at, what, entries: [entry] }];
     }),
 };

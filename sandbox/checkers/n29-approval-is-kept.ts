@@ -1,18 +1,20 @@
 import type { Checker } from './checker.ts';
-import { clock } from './reading/entries.ts';
-import { promotionsOf, tookEffect } from './reading/roles.ts';
-import { lostMs, toldOf } from './reading/writes.ts';
+import { formatRunTime } from './reading/entries.ts';
+import { listPromotions, tookEffect } from './reading/roles.ts';
+import { getLostWritesMs, listReportedLosses } from './reading/writes.ts';
 
 export const n29: Checker = {
   id: 'N29',
   promise: 'An approved failover loses no more than the approval allows, unless the loss estimate is too low.',
   check: (record) =>
-    promotionsOf(record).flatMap((promotion) => {
+    listPromotions(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;
-      const allowedMs = toldOf(record, promotion).find(({ when }) => when === 'when they were asked')?.atMostMs;
+      const allowedMs = listReportedLosses(record, promotion).find(
+        ({ when }) => when === 'when they were asked',
+      )?.atMostMs;
       if (allowedMs === undefined || !tookEffect(record, promotion)) return [];
-      const ms = lostMs(record, promotion);
-      const what = `an approval for a loss of ${Math.round(allowedMs / 1000)} s promoted ${named.name} in ${to} at ${clock(record, at)}, but ${Math.round(ms / 1000)} s of writes were lost`;
+      const ms = getLostWritesMs(record, promotion);
+      const what = `an approval for a loss of ${Math.round(allowedMs / 1000)} s promoted ${named.name} in ${to} at ${formatRunTime(record, at)}, but ${Math.round(ms / 1000)} s of writes were lost`;
       return ms > allowedMs ? [{ id: 'N29', at, what, entries: [entry] }] : [];
     }),
 };

@@ -1,48 +1,54 @@
 import type { Checker, RunRecord, Violation } from './checker.ts';
-import { clock, entriesOf, json, object, text } from './reading/entries.ts';
-import { type Pause, pauseAround, pausesOf } from './reading/pauses.ts';
-import { promotionsOf, tookEffect } from './reading/roles.ts';
+import { asObject, detailText, formatRunTime, getEntries, parseJsonOrUndefined } from './reading/entries.ts';
+import { findEnclosingPause, listPauses, type Pause } from './reading/pauses.ts';
+import { listPromotions, tookEffect } from './reading/roles.ts';
 
-const whyWrong = (record: RunRecord, held: Pause): string | undefined => {
-  const { datastore, from, to, entry } = held;
+const findPauseProblem = (record: RunRecord, pause: Pause): string | undefined => {
+  const { datastore, from, to, entry } = pause;
   if (record.config.datastores[datastore]?.gameDays?.outageLimit === undefined)
     return 'it does not allow a staged outage';
-  const primary = pauseAround(pausesOf(record), held);
+  const primary = findEnclosingPause(listPauses(record), pause);
   if (!primary) return 'its primary was not paused';
   if (entry.detail?.isBehind === true) return 'it was missing an acknowledged write';
   if (primary.to < to && !wasDemoted(record, primary))
-    return `the primary's pause ended first, at ${clock(record, primary.to)}`;
+    return `the primary's pause ended first, at ${formatRunTime(record, primary.to)}`;
   // A restarted or replacement node is not paused. The game day detects this in its next round.
-  const isStruck = entriesOf(record, 'fault').some(({ name, at }) => name.startsWith('redis:') && at > primary.from);
+  const hadServerFault = getEntries(record, 'fault').some(
+    ({ name, at }) => name.startsWith('redis:') && at > primary.from,
+  );
   const write = record.truth.writes?.find(
     (each) => each.datastore === datastore && each.takenBy === primary.region && each.at > from && each.at < to,
   );
-  return write && !isStruck ? `its primary acknowledged a write at ${clock(record, write.at)}` : undefined;
+  return write && !hadServerFault
+    ? `its primary acknowledged a write at ${formatRunTime(record, write.at)}`
+    : undefined;
 };
 
 const wasDemoted = (record: RunRecord, { region, from, to }: Pause): boolean =>
-  entriesOf(record, 'effect', 'elasticache:demoted').some(
+  getEntries(record, 'effect', 'elasticache:demoted').some(
     (each) => each.region === region && each.at >= from && each.at <= to,
   );
 
-const wrongPauses = (record: RunRecord): readonly Violation[] =>
-  pausesOf(record).flatMap((held) => {
-    const why = held.isSecondary ? whyWrong(record, held) : undefined;
-    const what = `${held.datastore} was paused in ${held.region} at ${clock(record, held.from)}, though ${why}`;
-    return why ? [{ id: 'N30' as const, at: held.from, what, entries: [held.entry] }] : [];
+const checkPauses = (record: RunRecord): readonly Violation[] =>
+  listPauses(record).flatMap((pause) => {
+    const problem = pause.isSecondary ? findPauseProblem(record, pause) : undefined;
+    const what = `${pause.datastore} was paused in ${pause.region} at ${formatRunTime(record, pause.from)}, though ${problem}`;
+    return problem ? [{ id: 'N30' as const, at: pause.from, what, entries: [pause.entry] }] : [];
   });
 
-const wrongVerdicts = (record: RunRecord): readonly Violation[] =>
-  entriesOf(record, 'execution', 'SUCCEEDED').flatMap((entry) => {
-    const { datastore, outage, openedAt } = object(json(text(entry, 'output')));
-    if (object(outage).isLossless !== true) return [];
+const checkLosslessClaims = (record: RunRecord): readonly Violation[] =>
+  getEntries(record, 'execution', 'SUCCEEDED').flatMap((entry) => {
+    const { datastore, outage, openedAt } = asObject(parseJsonOrUndefined(detailText(entry, 'output')));
+    if (asObject(outage).isLossless !== true) return [];
     const since = Date.parse(String(openedAt));
     // Something else may have lost the write afterwards, such as a node that lost its data or an unfenced promotion.
-    const promotions = promotionsOf(record).filter((each) => each.named.name === datastore && each.at >= since);
+    const promotions = listPromotions(record).filter((each) => each.named.name === datastore && each.at >= since);
     const unfenced = promotions.filter((each) => tookEffect(record, each) && each.run?.input.mode !== 'switchover');
-    const isEmptied = entriesOf(record, 'fault').some(({ name, at }) => emptying.includes(name) && at >= since);
+    const hadDataLoss = getEntries(record, 'fault').some(
+      ({ name, at }) => dataLossFaults.includes(name) && at >= since,
+    );
     const [failover] = unfenced;
-    if (!failover || failover.at > entry.at || unfenced.length > 1 || isEmptied) return [];
+    if (!failover || failover.at > entry.at || unfenced.length > 1 || hadDataLoss) return [];
     const until = promotions.find(({ at }) => at > failover.at)?.at ?? entry.at;
     const lost = record.truth.writes?.find(
       (write) =>
@@ -53,15 +59,15 @@ const wrongVerdicts = (record: RunRecord): readonly Violation[] =>
         !write.kept,
     );
     if (!lost) return [];
-    const what = `a game day of ${datastore} reported no lost writes, but a write from ${clock(record, lost.at)} is missing`;
+    const what = `a game day of ${datastore} reported no lost writes, but a write from ${formatRunTime(record, lost.at)} is missing`;
     return [{ id: 'N30' as const, at: entry.at, what, entries: [entry] }];
   });
 
-const emptying: readonly string[] = ['redis:down', 'redis:partial', 'redis:restarted', 'redis:flushed'];
+const dataLossFaults: readonly string[] = ['redis:down', 'redis:partial', 'redis:restarted', 'redis:flushed'];
 
 export const n30: Checker = {
   id: 'N30',
   promise:
     'Only a game day with `outageLimit` pauses replication to a secondary. It does so only while writes to the primary are paused, and only after they have all replicated. If it reports that no writes were lost, none are missing.',
-  check: (record) => [...wrongPauses(record), ...wrongVerdicts(record)],
+  check: (record) => [...checkPauses(record), ...checkLosslessClaims(record)],
 };

@@ -25,21 +25,21 @@ export const resolve = (value: unknown, lookup: Lookup): unknown => {
 
 type Evaluate = (argument: unknown, lookup: Lookup) => unknown;
 
-const list = (value: unknown, lookup: Lookup, name: string): readonly unknown[] => {
+const resolveList = (value: unknown, lookup: Lookup, name: string): readonly unknown[] => {
   const resolved = resolve(value, lookup);
   if (!Array.isArray(resolved)) throw new Error(`${name} expects a list, found ${JSON.stringify(resolved)}`);
   return resolved;
 };
 
-const known = (name: string, lookup: Lookup): unknown => {
+const resolveRef = (name: string, lookup: Lookup): unknown => {
   const value = lookup.ref(name);
   if (value === undefined) throw new Error(`Ref refers to ${name}, which is neither a parameter nor a resource`);
   return value;
 };
 
 const attribute = (argument: unknown, lookup: Lookup): unknown => {
-  const [logicalId, name] = typeof argument === 'string' ? splitOnce(argument) : pairOf(argument, 'Fn::GetAtt');
-  return lookup.attribute(textOf(logicalId, 'Fn::GetAtt'), textOf(resolve(name, lookup), 'Fn::GetAtt'));
+  const [logicalId, name] = typeof argument === 'string' ? splitOnce(argument) : expectPair(argument, 'Fn::GetAtt');
+  return lookup.attribute(expectString(logicalId, 'Fn::GetAtt'), expectString(resolve(name, lookup), 'Fn::GetAtt'));
 };
 
 const splitOnce = (text: string): readonly [string, string] => {
@@ -48,35 +48,36 @@ const splitOnce = (text: string): readonly [string, string] => {
 };
 
 const sub = (argument: unknown, lookup: Lookup): unknown => {
-  const [template, variables] = typeof argument === 'string' ? [argument, {}] : pairOf(argument, 'Fn::Sub');
-  const own = resolve(variables, lookup);
-  return textOf(template, 'Fn::Sub').replaceAll(/\$\{([^}]+)\}/g, (_, name: string) => {
+  const [template, variables] = typeof argument === 'string' ? [argument, {}] : expectPair(argument, 'Fn::Sub');
+  const resolvedVariables = resolve(variables, lookup);
+  return expectString(template, 'Fn::Sub').replaceAll(/\$\{([^}]+)\}/g, (_, name: string) => {
     if (name.startsWith('!')) return `\${${name.slice(1)}}`;
-    if (isObject(own) && own[name] !== undefined) return textOf(own[name], 'Fn::Sub');
-    return textOf(name.includes('.') ? attribute(name, lookup) : known(name, lookup), 'Fn::Sub');
+    if (isObject(resolvedVariables) && resolvedVariables[name] !== undefined)
+      return expectString(resolvedVariables[name], 'Fn::Sub');
+    return expectString(name.includes('.') ? attribute(name, lookup) : resolveRef(name, lookup), 'Fn::Sub');
   });
 };
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/intrinsic-function-reference.html */
 const functions: Readonly<Record<string, Evaluate>> = {
-  Ref: (argument, lookup) => known(String(argument), lookup),
+  Ref: (argument, lookup) => resolveRef(String(argument), lookup),
   'Fn::GetAtt': attribute,
   'Fn::Sub': sub,
   'Fn::Join': (argument, lookup) => {
-    const [delimiter, values] = pairOf(argument, 'Fn::Join');
-    return list(values, lookup, 'Fn::Join')
-      .map((item) => textOf(item, 'Fn::Join'))
+    const [delimiter, values] = expectPair(argument, 'Fn::Join');
+    return resolveList(values, lookup, 'Fn::Join')
+      .map((item) => expectString(item, 'Fn::Join'))
       .join(String(delimiter));
   },
   'Fn::Select': (argument, lookup) => {
-    const [index, values] = pairOf(argument, 'Fn::Select');
-    const selected = list(values, lookup, 'Fn::Select')[Number(resolve(index, lookup))];
+    const [index, values] = expectPair(argument, 'Fn::Select');
+    const selected = resolveList(values, lookup, 'Fn::Select')[Number(resolve(index, lookup))];
     if (selected === undefined) throw new Error(`Fn::Select has no item at index ${JSON.stringify(index)}`);
     return selected;
   },
   'Fn::Split': (argument, lookup) => {
-    const [delimiter, text] = pairOf(argument, 'Fn::Split');
-    return textOf(resolve(text, lookup), 'Fn::Split').split(String(delimiter));
+    const [delimiter, text] = expectPair(argument, 'Fn::Split');
+    return expectString(resolve(text, lookup), 'Fn::Split').split(String(delimiter));
   },
 };
 
@@ -84,13 +85,13 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Returns the two arguments of an intrinsic function. */
-const pairOf = (value: unknown, name: string): readonly [unknown, unknown] => {
+const expectPair = (value: unknown, name: string): readonly [unknown, unknown] => {
   if (Array.isArray(value) && value.length === 2) return [value[0], value[1]];
   throw new Error(`${name} expects two arguments, found ${JSON.stringify(value)}`);
 };
 
 /** Accepts a string, or a value that CloudFormation converts to a string. */
-const textOf = (value: unknown, name: string): string => {
+const expectString = (value: unknown, name: string): string => {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return String(value);
   throw new Error(`${name} expects text, found ${JSON.stringify(value)}`);
 };

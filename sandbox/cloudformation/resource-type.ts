@@ -16,7 +16,7 @@ import type { Schedules } from '../schedules.ts';
 import { isObject } from './intrinsics.ts';
 
 /** A resource as the rest of its stack refers to it. */
-export interface Deployed {
+export interface ResourceHandle {
   /** The value of `Ref`. */
   readonly ref: string;
   /** The values of `Fn::GetAtt`. */
@@ -39,7 +39,7 @@ export interface ResourceType {
   /**
    * Parses the resolved properties and creates the resource. Throws an `Error` that identifies the invalid property.
    */
-  readonly deploy: (properties: unknown, context: DeployContext) => Deployed | Promise<Deployed>;
+  readonly deploy: (properties: unknown, context: DeployContext) => ResourceHandle | Promise<ResourceHandle>;
 }
 
 /**
@@ -48,7 +48,7 @@ export interface ResourceType {
  */
 export const resourceType = <T>(
   properties: z.ZodType<T>,
-  deploy: (properties: T, context: DeployContext) => Deployed | Promise<Deployed>,
+  deploy: (properties: T, context: DeployContext) => ResourceHandle | Promise<ResourceHandle>,
 ): ResourceType => ({
   deploy: (raw, context) => {
     const parsed = properties.safeParse(raw);
@@ -87,7 +87,7 @@ export interface Targets {
   readonly iam: Pick<Iam, 'allow' | 'trust'>;
   /** The documents of the deployed managed policies, by ARN. */
   readonly policies: Map<string, unknown>;
-  readonly trusts: Trusts;
+  readonly trusts: TrustPolicies;
   readonly permissions: Permissions;
   readonly lambda: Pick<LambdaRuntime, 'deploy' | 'find'>;
   readonly states: Pick<States, 'createStateMachine'>;
@@ -125,13 +125,13 @@ export class Permissions {
    * Whether this service is allowed to invoke the function for this source. A statement without a source allows any
    * source.
    */
-  allow(asked: Required<Permission>): boolean {
+  allow(request: Required<Permission>): boolean {
     return this.#granted.some(
       ({ functionArn, principal, sourceArn, sourceAccount }) =>
-        unqualified(functionArn) === unqualified(asked.functionArn) &&
-        principal === asked.principal &&
-        (sourceArn === undefined || like(sourceArn, asked.sourceArn)) &&
-        (sourceAccount === undefined || sourceAccount === asked.sourceAccount),
+        unqualified(functionArn) === unqualified(request.functionArn) &&
+        principal === request.principal &&
+        (sourceArn === undefined || isArnLike(sourceArn, request.sourceArn)) &&
+        (sourceAccount === undefined || sourceAccount === request.sourceAccount),
     );
   }
 }
@@ -140,7 +140,7 @@ export class Permissions {
 const unqualified = (arn: string): string => arn.split(':').slice(0, 7).join(':');
 
 /** Implements ArnLike, which Lambda uses to compare SourceArn. */
-const like = (pattern: string, arn: string): boolean =>
+const isArnLike = (pattern: string, arn: string): boolean =>
   new RegExp(
     `^${pattern
       .replaceAll(/[.+^${}()|[\]\\]/g, '\\$&')
@@ -149,13 +149,15 @@ const like = (pattern: string, arn: string): boolean =>
   ).test(arn);
 
 /** Tracks which services can assume which roles, based on the roles' trust policies. */
-export class Trusts {
+export class TrustPolicies {
   readonly #services = new Map<string, ReadonlySet<string>>();
 
   set(roleArn: string, document: unknown): void {
     const statements = isObject(document) ? [document.Statement].flat() : [];
-    const allowing = statements.filter(isObject).filter(({ Effect }) => Effect === 'Allow');
-    const services = allowing.flatMap(({ Principal }) => (isObject(Principal) ? [Principal.Service].flat() : []));
+    const allowStatements = statements.filter(isObject).filter(({ Effect }) => Effect === 'Allow');
+    const services = allowStatements.flatMap(({ Principal }) =>
+      isObject(Principal) ? [Principal.Service].flat() : [],
+    );
     this.#services.set(roleArn, new Set(services.map(String)));
   }
 

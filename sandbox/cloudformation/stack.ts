@@ -2,9 +2,9 @@ import type { AssembledStack, Template } from '../cloudformation.ts';
 import { SandboxError } from '../world/options.ts';
 import { isObject, type Lookup, noValue, resolve } from './intrinsics.ts';
 import { registry } from './registry.ts';
-import { type DeployContext, type Deployed, physicalName, type Targets } from './resource-type.ts';
+import { type DeployContext, physicalName, type ResourceHandle, type Targets } from './resource-type.ts';
 
-export interface DeployedResource extends Deployed {
+export interface DeployedResource extends ResourceHandle {
   readonly logicalId: string;
   readonly type: string;
 }
@@ -19,7 +19,7 @@ export interface DeployedStack {
   readonly exports: readonly unknown[];
 }
 
-interface Surroundings {
+interface StackContext {
   readonly targets: Targets;
   readonly assets: ReadonlyMap<string, string>;
   readonly existing: readonly DeployedStack[];
@@ -28,26 +28,26 @@ interface Surroundings {
 /** Deploys a stack's resources in dependency order. Throws `SandboxError` at the first resource that fails. */
 export const deployStack = async (
   stack: AssembledStack,
-  { targets, assets, existing }: Surroundings,
+  { targets, assets, existing }: StackContext,
 ): Promise<DeployedStack> => {
-  const exports = named(stack, () => exportsOf(stack, existing));
+  const exports = withStackError(stack, () => getUniqueExports(stack, existing));
   const deployed = new Map<string, DeployedResource>();
-  const lookup = lookupIn(stack, deployed);
+  const lookup = createStackLookup(stack, deployed);
 
-  for (const logicalId of named(stack, () => inOrder(stack.template))) {
+  for (const logicalId of withStackError(stack, () => sortResources(stack.template))) {
     const resource = stack.template.Resources[logicalId];
     if (!resource) continue;
     const { Type: type, Properties } = resource;
-    const place = `stack ${stack.name}, ${logicalId} (${type})`;
-    const made = await failingAt(place, async () => {
+    const location = `stack ${stack.name}, ${logicalId} (${type})`;
+    const created = await withResourceError(location, async () => {
       const kind = registry[type];
       if (!kind) throw new Error('the sandbox does not support this resource type');
-      return await kind.deploy(resolve(Properties, lookup), contextOf(stack, { logicalId, targets, assets }));
+      return await kind.deploy(resolve(Properties, lookup), createDeployContext(stack, { logicalId, targets, assets }));
     });
-    deployed.set(logicalId, { logicalId, type, ...made });
+    deployed.set(logicalId, { logicalId, type, ...created });
   }
   const { name, region } = stack;
-  return { name, region, resources: [...deployed.values()], outputs: outputsOf(stack, lookup), exports };
+  return { name, region, resources: [...deployed.values()], outputs: resolveOutputs(stack, lookup), exports };
 };
 
 /**
@@ -55,7 +55,10 @@ export const deployStack = async (
  * the following report, the export was rejected before the resources, even though their fixed names were also in use:
  * https://shou2017.com/en/post/2023/0328_aws_the_stack_named_cdktoolkit_failed_creation
  */
-const exportsOf = ({ template, region }: AssembledStack, existing: readonly DeployedStack[]): readonly unknown[] => {
+const getUniqueExports = (
+  { template, region }: AssembledStack,
+  existing: readonly DeployedStack[],
+): readonly unknown[] => {
   const exports = Object.values(template.Outputs).flatMap(({ Export }) => Export?.Name ?? []);
   for (const name of exports) {
     const owner = existing.find((other) => other.region === region && other.exports.includes(name));
@@ -64,25 +67,25 @@ const exportsOf = ({ template, region }: AssembledStack, existing: readonly Depl
   return exports;
 };
 
-const named = <T>({ name }: AssembledStack, work: () => T): T => {
+const withStackError = <T>({ name }: AssembledStack, work: () => T): T => {
   try {
     return work();
   } catch (cause) {
-    throw new SandboxError(`stack ${name}: ${messageOf(cause)}`, { cause });
+    throw new SandboxError(`stack ${name}: ${getMessage(cause)}`, { cause });
   }
 };
 
-const failingAt = async <T>(place: string, work: () => Promise<T>): Promise<T> => {
+const withResourceError = async <T>(location: string, work: () => Promise<T>): Promise<T> => {
   try {
     return await work();
   } catch (cause) {
-    throw new SandboxError(`${place}: ${messageOf(cause)}`, { cause });
+    throw new SandboxError(`${location}: ${getMessage(cause)}`, { cause });
   }
 };
 
-const messageOf = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));
+const getMessage = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));
 
-export const contextOf = (
+export const createDeployContext = (
   { name, region, account }: AssembledStack,
   { logicalId, targets, assets }: { logicalId: string; targets: Targets; assets: ReadonlyMap<string, string> },
 ): DeployContext => ({
@@ -95,10 +98,10 @@ export const contextOf = (
   asset: (key) => assets.get(key),
 });
 
-const outputsOf = ({ template }: AssembledStack, lookup: Lookup): Readonly<Record<string, unknown>> =>
+const resolveOutputs = ({ template }: AssembledStack, lookup: Lookup): Readonly<Record<string, unknown>> =>
   Object.fromEntries(Object.entries(template.Outputs).map(([name, { Value }]) => [name, resolve(Value, lookup)]));
 
-export const lookupIn = (stack: AssembledStack, deployed: ReadonlyMap<string, DeployedResource>): Lookup => {
+export const createStackLookup = (stack: AssembledStack, deployed: ReadonlyMap<string, DeployedResource>): Lookup => {
   const { template, name, region, account } = stack;
   const pseudo: Readonly<Record<string, unknown>> = {
     'AWS::Region': region,
@@ -123,29 +126,29 @@ export const lookupIn = (stack: AssembledStack, deployed: ReadonlyMap<string, De
 };
 
 /** Lists the logical ids that a value refers to, including parameters and unknown names. */
-const namesIn = (value: unknown): readonly string[] => {
-  if (Array.isArray(value)) return value.flatMap(namesIn);
+const findReferences = (value: unknown): readonly string[] => {
+  if (Array.isArray(value)) return value.flatMap(findReferences);
   if (!isObject(value)) return [];
   return Object.entries(value).flatMap(([key, item]) => {
     if (key === 'Ref') return [String(item)];
     if (key === 'Fn::GetAtt') return [String(Array.isArray(item) ? item[0] : item).split('.')[0] ?? ''];
-    return key === 'Fn::Sub' ? [...namesInText(item), ...namesIn(item)] : namesIn(item);
+    return key === 'Fn::Sub' ? [...findSubReferences(item), ...findReferences(item)] : findReferences(item);
   });
 };
 
-const namesInText = (argument: unknown): readonly string[] => {
+const findSubReferences = (argument: unknown): readonly string[] => {
   const text = String(Array.isArray(argument) ? argument[0] : argument);
   return [...text.matchAll(/\$\{([^!}][^}]*)\}/g)].map(([, name = '']) => name.split('.')[0] ?? '');
 };
 
 /** Sorts a template's resources in dependency order. If there is a cycle, throws an error that lists it. */
-export const inOrder = ({ Resources }: Pick<Template, 'Resources'>): readonly string[] => {
+export const sortResources = ({ Resources }: Pick<Template, 'Resources'>): readonly string[] => {
   const ordered = new Set<string>();
   const visit = (id: string, path: readonly string[]): void => {
     const resource = Resources[id];
     if (!resource || ordered.has(id)) return;
     if (path.includes(id)) throw new Error(`circular dependency: ${[...path.slice(path.indexOf(id)), id].join(' → ')}`);
-    for (const name of [...namesIn(resource.Properties), ...resource.DependsOn]) visit(name, [...path, id]);
+    for (const name of [...findReferences(resource.Properties), ...resource.DependsOn]) visit(name, [...path, id]);
     ordered.add(id);
   };
   for (const id of Object.keys(Resources)) visit(id, []);

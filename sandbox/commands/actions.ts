@@ -1,27 +1,27 @@
-import { clustersOf, datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { findBackedUpDatastore, listCacheClusters } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { World } from '../world.ts';
-import { addressCard, cardLines } from './address-card.ts';
-import { inUseOf, killCache, reviveCache, writeToCache } from './backed-up-caches.ts';
+import { findActiveCluster, killCache, reviveCache, writeToCache } from './backed-up-caches.ts';
 import { UsageError } from './command-line.ts';
+import { formatConnectionInfo, getConnectionInfo } from './connection-info.ts';
 
 /** The actions that another terminal can request from a running sandbox. Each one returns the lines to print. */
 export const actions = {
   blackout: (world: World, [region = '']: readonly string[]) => {
-    world.blackout(known(world, region));
+    world.blackout(requireRegion(world, region));
     return [`${region} is unreachable`];
   },
   heal: (world: World, [region = '']: readonly string[]) => {
-    world.heal(known(world, region));
+    world.heal(requireRegion(world, region));
     return [`${region} has recovered`];
   },
   cut: (world: World, [a = '', b = '']: readonly string[]) => {
-    world.cut(known(world, a), known(world, b));
+    world.cut(requireRegion(world, a), requireRegion(world, b));
     return [`the link between ${a} and ${b} is cut`];
   },
   mend: (world: World, [a = '', b = '']: readonly string[]) => {
-    world.mend(known(world, a), known(world, b));
+    world.mend(requireRegion(world, a), requireRegion(world, b));
     return [`the link between ${a} and ${b} is restored`];
   },
   kill: (world: World, [cache = '']: readonly string[]) => killCache(world, cache),
@@ -33,19 +33,21 @@ export const actions = {
     ...world.datastores.flatMap((datastore) => datastoreLines(world, datastore)),
     ...Object.entries(world.config.backups ?? {}).flatMap((cache) => cacheLines(world, cache)),
   ],
-  addresses: (world: World) => cardLines(addressCard(world)),
+  addresses: (world: World) => formatConnectionInfo(getConnectionInfo(world)),
 } as const;
 export type ActionName = keyof typeof actions;
 
-const known = ({ regions }: World, region: string): string => {
+const requireRegion = ({ regions }: World, region: string): string => {
   if (regions.includes(region)) return region;
   throw new UsageError(`there is no Region named '${region}'; the sandbox has ${regions.join(', ')}`);
 };
 
 const regionState = ({ network, regions }: World, region: string): string => {
-  if (network.isDark(region)) return 'unreachable';
-  const lost = regions.filter((other) => other !== region && !network.isDark(other) && !network.reaches(region, other));
-  return lost.length > 0 ? `cut off from ${lost.join(', ')}` : 'up';
+  if (network.isUnreachable(region)) return 'unreachable';
+  const unreachable = regions.filter(
+    (other) => other !== region && !network.isUnreachable(other) && !network.reaches(region, other),
+  );
+  return unreachable.length > 0 ? `cut off from ${unreachable.join(', ')}` : 'up';
 };
 
 const datastoreLines = (world: World, { name, globalReplicationGroupId }: World['datastores'][number]): string[] => {
@@ -59,8 +61,8 @@ const datastoreLines = (world: World, { name, globalReplicationGroupId }: World[
 };
 
 const cacheLines = (world: World, [name, cache]: [string, BackedUpCache]): string[] => {
-  const inUse = datastoreBehind(world.config, cache) === undefined ? inUseOf(world, name) : undefined;
-  const lines = clustersOf(cache).map(({ region, id }) => {
+  const inUse = findBackedUpDatastore(world.config, cache) === undefined ? findActiveCluster(world, name) : undefined;
+  const lines = listCacheClusters(cache).map(({ region, id }) => {
     const isDead = world.serversOf({ region, id })?.pids().length === 0;
     const state = isDead ? 'dead' : (world.elasticache.status({ region, id }) ?? 'not found');
     const use = inUse?.region === region && inUse.id === id ? ', in use' : '';

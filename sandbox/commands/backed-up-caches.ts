@@ -1,5 +1,5 @@
 import { Redis, Cluster as RedisCluster } from 'ioredis';
-import { type Cluster, clustersOf, datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { type Cluster, findBackedUpDatastore, listCacheClusters } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
@@ -14,35 +14,37 @@ import { UsageError } from './command-line.ts';
 
 /** Lists the backed-up caches that have their own clients, which excludes backups of a datastore. */
 export const cachesWithClients = (config: Config): readonly (readonly [string, BackedUpCache])[] =>
-  Object.entries(config.backups ?? {}).filter(([, cache]) => datastoreBehind(config, cache) === undefined);
+  Object.entries(config.backups ?? {}).filter(([, cache]) => findBackedUpDatastore(config, cache) === undefined);
 
-export interface Served extends Cluster {
+export interface RunningCluster extends Cluster {
   readonly servers: DatastoreServers;
 }
 
 /** Lists a cache's clusters that currently have servers. */
-export const servedOf = (world: World, cache: BackedUpCache): readonly Served[] =>
-  clustersOf(cache).flatMap((cluster) => {
+export const listRunningClusters = (world: World, cache: BackedUpCache): readonly RunningCluster[] =>
+  listCacheClusters(cache).flatMap((cluster) => {
     const servers = world.serversOf(cluster);
     return servers ? [{ ...cluster, servers }] : [];
   });
 
 /** Finds the cluster that the parameter points to. Undefined if that cluster does not exist. */
-export const inUseOf = (world: World, name: string): Served | undefined =>
-  servedAt(world, name, publishedHost(world, name));
+export const findActiveCluster = (world: World, name: string): RunningCluster | undefined =>
+  findClusterByHost(world, name, publishedHost(world, name));
 
 /**
  * Kills every server in the active cluster. ElastiCache still reports it as `available` and does not replace any nodes.
  */
 export const killCache = async (world: World, name: string): Promise<readonly string[]> => {
-  const { servers, id, region } = theOneInUse(world, name);
+  const { servers, id, region } = requireActiveCluster(world, name);
   await Promise.all(servers.nodes.map(servers.kill));
   return [`${id} in ${region} is dead and its data is lost`];
 };
 
 /** Restarts a cache's killed servers, as if ElastiCache had replaced the nodes. */
 export const reviveCache = async (world: World, name: string): Promise<readonly string[]> => {
-  const dead = servedOf(world, known(world, name)).filter(({ servers }) => servers.pids().length === 0);
+  const dead = listRunningClusters(world, requireCache(world, name)).filter(
+    ({ servers }) => servers.pids().length === 0,
+  );
   if (dead.length === 0) throw new UsageError(`${name} has no dead clusters`);
   await Promise.all(dead.flatMap(({ servers }) => servers.nodes.map(servers.restart)));
   return dead.map(({ id, region }) => `${id} in ${region} has restarted with no data`);
@@ -50,26 +52,31 @@ export const reviveCache = async (world: World, name: string): Promise<readonly 
 
 /** Writes like two newly started applications: one that reads the parameter, and one that uses the DNS record. */
 export const writeToCache = (world: World, name: string): Promise<readonly string[]> => {
-  const { dns } = known(world, name);
-  const ways = [{ way: 'parameter', host: publishedHost(world, name) }];
+  const { dns } = requireCache(world, name);
+  const lookups = [{ way: 'parameter', host: publishedHost(world, name) }];
   if (dns !== 'none') {
     const [cname] = world.dns.resolver.resolve(dns.record, 'CNAME').answers;
-    ways.push({ way: 'record', host: cname && String(cname.data).replace(/\.$/, '') });
+    lookups.push({ way: 'record', host: cname && String(cname.data).replace(/\.$/, '') });
   }
   return Promise.all(
-    ways.map(async ({ way, host }) => {
-      const served = servedAt(world, name, host);
+    lookups.map(async ({ way, host }) => {
+      const cluster = findClusterByHost(world, name, host);
       const result =
-        served && host ? await count(served, { host, key: `writes:${way}` }) : 'does not point to a cluster';
+        cluster && host
+          ? await incrementCounter(cluster, { host, key: `writes:${way}` })
+          : 'does not point to a cluster';
       return `via the ${way.padEnd(9)}  ${result}`;
     }),
   );
 };
 
-const patienceMs = 2000;
+const timeoutMs = 2000;
 
-const count = async ({ id, region, servers }: Served, { host, key }: { host: string; key: string }) => {
-  const client = clientOf(servers, host);
+const incrementCounter = async (
+  { id, region, servers }: RunningCluster,
+  { host, key }: { host: string; key: string },
+) => {
+  const client = createClient(servers, host);
   // The failing command reports the error.
   client.on('error', () => {});
   try {
@@ -83,21 +90,21 @@ const count = async ({ id, region, servers }: Served, { host, key }: { host: str
 };
 
 /** Creates a client that does not reconnect. */
-const clientOf = ({ addressFor, port, clientOptions, clusterMode }: DatastoreServers, host: string) => {
+const createClient = ({ addressFor, port, clientOptions, clusterMode }: DatastoreServers, host: string) => {
   const address = { ...addressFor('outside', host, port) };
-  const redisOptions = { ...clientOptions, connectTimeout: patienceMs, commandTimeout: patienceMs };
+  const redisOptions = { ...clientOptions, connectTimeout: timeoutMs, commandTimeout: timeoutMs };
   return clusterMode
-    ? new RedisCluster([address], { redisOptions, slotsRefreshTimeout: patienceMs, clusterRetryStrategy: null })
+    ? new RedisCluster([address], { redisOptions, slotsRefreshTimeout: timeoutMs, clusterRetryStrategy: null })
     : new Redis({ ...address, ...redisOptions, retryStrategy: null });
 };
 
 const publishedHost = (world: World, name: string): string | undefined => {
-  const published = publishedOf(world, name);
+  const published = getLatestEndpoint(world, name);
   return published?.primary ?? published?.configuration;
 };
 
 /** Clients keep the highest epoch, so an older epoch in a lost Region is ignored. */
-const publishedOf = ({ regions, ssm }: World, name: string): PublishedEndpoint | undefined =>
+const getLatestEndpoint = ({ regions, ssm }: World, name: string): PublishedEndpoint | undefined =>
   regions
     .flatMap(
       (region) => PublishedEndpoint.safeParse(parseJson(ssm.value(region, names.endpointParameter(name)))).data ?? [],
@@ -105,19 +112,19 @@ const publishedOf = ({ regions, ssm }: World, name: string): PublishedEndpoint |
     .toSorted(({ epoch: a }, { epoch: b }) => a.counter - b.counter || a.region.localeCompare(b.region))
     .at(-1);
 
-const servedAt = (world: World, name: string, host = ''): Served | undefined =>
-  servedOf(world, known(world, name)).find(({ servers }) => servers.names().has(host));
+const findClusterByHost = (world: World, name: string, host = ''): RunningCluster | undefined =>
+  listRunningClusters(world, requireCache(world, name)).find(({ servers }) => servers.names().has(host));
 
-const theOneInUse = (world: World, name: string): Served => {
-  const served = inUseOf(world, name);
-  if (!served) throw new UsageError(`the parameter for ${name} does not point to a cluster`);
-  return served;
+const requireActiveCluster = (world: World, name: string): RunningCluster => {
+  const cluster = findActiveCluster(world, name);
+  if (!cluster) throw new UsageError(`the parameter for ${name} does not point to a cluster`);
+  return cluster;
 };
 
-const known = ({ config }: World, name: string): BackedUpCache => {
+const requireCache = ({ config }: World, name: string): BackedUpCache => {
   const caches = new Map(cachesWithClients(config));
   const cache = caches.get(name);
   if (cache) return cache;
-  const others = caches.size > 0 ? `choose from ${[...caches.keys()].join(', ')}` : 'the configuration has none';
-  throw new UsageError(`'${name}' is not a backup-only cache; ${others}. For a datastore, use blackout`);
+  const hint = caches.size > 0 ? `choose from ${[...caches.keys()].join(', ')}` : 'the configuration has none';
+  throw new UsageError(`'${name}' is not a backup-only cache; ${hint}. For a datastore, use blackout`);
 };

@@ -1,10 +1,10 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { sandboxProgram } from '../../cli/programs.ts';
 import { terminal } from '../../cli/terminal.ts';
-import { linesOf } from '../../cli/text.ts';
+import { splitLines } from '../../cli/text.ts';
 import { RedisServerUnusable } from '../redis/server.ts';
 import { SandboxError } from '../world/options.ts';
-import { isEnding } from './on-signals.ts';
+import { isShuttingDown } from './on-signals.ts';
 
 /** An invalid command line. The message is a single line that explains how to correct it. */
 export class UsageError extends Error {
@@ -17,8 +17,8 @@ export const parse = <T extends ParseArgsConfig>(config: T, help: string): Retur
     return parseArgs(config);
   } catch (cause) {
     // Only the first sentence of Node's message is useful. The rest gives advice that does not apply to this program.
-    const [said = ''] = String(Reflect.get(Object(cause), 'message')).split(/\. |\n/);
-    throw new UsageError(`${said}: see ${help}`, { cause });
+    const [firstSentence = ''] = String(Reflect.get(Object(cause), 'message')).split(/\. |\n/);
+    throw new UsageError(`${firstSentence}: see ${help}`, { cause });
   }
 };
 
@@ -39,7 +39,7 @@ export const port = (flag: string, text: string | undefined): number | undefined
   wholeNumber(flag, text, { least: 0, most: 65_535 });
 
 /** Returns the port of the sandbox's AWS endpoint, from `--port` or `GDF_PORT`. */
-export const namedPort = (text: string | undefined): number | undefined =>
+export const getConfiguredPort = (text: string | undefined): number | undefined =>
   port('--port', text) ?? port('GDF_PORT', process.env.GDF_PORT || undefined);
 
 /**
@@ -51,10 +51,10 @@ export const runProgram = async (name: string, main: () => Promise<number>): Pro
   try {
     process.exitCode = await main();
   } catch (error) {
-    if (await isEnding()) return;
+    if (await isShuttingDown()) return;
     const correctable =
       error instanceof UsageError || error instanceof SandboxError || error instanceof RedisServerUnusable;
-    if (correctable) terminal.say(...linesOf(`${name}: ${error.message}`));
+    if (correctable) terminal.say(...splitLines(`${name}: ${error.message}`));
     else console.error(error);
     process.exitCode = correctable ? 2 : 1;
   }
@@ -63,7 +63,7 @@ export const runProgram = async (name: string, main: () => Promise<number>): Pro
 /**
  * Node warns about a configuration file in a CommonJS package, and recommends an unnecessary change to package.json.
  */
-export const hideWarningsOfNode = (): void => void process.removeAllListeners('warning');
+export const suppressNodeWarnings = (): void => void process.removeAllListeners('warning');
 
 /** A command of `npm run sandbox -- <name>`. */
 export interface Command {

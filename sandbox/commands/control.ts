@@ -25,7 +25,7 @@ export interface Control {
 export const openControl = async (world: World): Promise<Control> => {
   const token = randomUUID();
   const server = createServer((request, response) => {
-    void answer(world, token, request)
+    void handleRequest(world, token, request)
       .catch((error: unknown) => ({ lines: [String(error)], refused: true }))
       .then((reply) => response.end(JSON.stringify(reply)));
   });
@@ -44,7 +44,7 @@ export const openControl = async (world: World): Promise<Control> => {
   };
 };
 
-const answer = async (world: World, token: string, request: IncomingMessage): Promise<Reply> => {
+const handleRequest = async (world: World, token: string, request: IncomingMessage): Promise<Reply> => {
   if (request.headers.authorization !== `Bearer ${token}`) return { lines: ['wrong token'], refused: true };
   const { action, args } = Request.parse(JSON.parse(await text(request)));
   if (!isAction(action)) return { lines: [`this sandbox does not support ${action}: restart it`], refused: true };

@@ -10,17 +10,22 @@ import { openControl, Reply } from './control.ts';
 /** Contains one file for each sandbox that is running from this clone, named after the port of its AWS endpoint. */
 const FOLDER = join(import.meta.dirname, '../../.sandbox/running');
 
-const Note = z.strictObject({ pid: z.number().int(), port: z.number().int(), control: z.string(), token: z.string() });
-type Note = z.infer<typeof Note>;
+const Registration = z.strictObject({
+  pid: z.number().int(),
+  port: z.number().int(),
+  control: z.string(),
+  token: z.string(),
+});
+type Registration = z.infer<typeof Registration>;
 
 /** Lets other terminals find and control this world, until the returned function is called. */
-export const announce = async (world: World, folder = FOLDER): Promise<() => Promise<void>> => {
+export const registerSandbox = async (world: World, folder = FOLDER): Promise<() => Promise<void>> => {
   const control = await openControl(world);
   const port = Number(new URL(world.endpoint).port);
-  const note: Note = { pid: process.pid, port, control: control.url, token: control.token };
+  const registration: Registration = { pid: process.pid, port, control: control.url, token: control.token };
   const file = join(folder, `${port}.json`);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(file, JSON.stringify(note), { mode: 0o600 });
+  writeFileSync(file, JSON.stringify(registration), { mode: 0o600 });
   return async () => {
     rmSync(file, { force: true });
     await control.close();
@@ -31,11 +36,11 @@ export const announce = async (world: World, folder = FOLDER): Promise<() => Pro
  * Requests an action from the running sandbox and returns its output lines. Throws a one-line `UsageError` or
  * `SandboxError`.
  */
-export const ask = async (
+export const requestSandboxAction = async (
   action: string,
   { args, port, folder = FOLDER }: { args: readonly string[]; port?: number | undefined; folder?: string },
 ): Promise<readonly string[]> => {
-  const { control, token } = theOne(runningIn(folder), port);
+  const { control, token } = selectSandbox(listRunningSandboxes(folder), port);
   const response = await fetch(control, {
     method: 'POST',
     headers: { authorization: `Bearer ${token}` },
@@ -49,28 +54,28 @@ export const ask = async (
   return lines;
 };
 
-const theOne = (running: readonly Note[], port: number | undefined): Note => {
-  const wanted = port === undefined ? running : running.filter((note) => note.port === port);
-  const [note, another] = wanted;
-  const where = port === undefined ? '' : ` on port ${port}`;
-  if (!note) throw new SandboxError(`no sandbox is running${where}: start one with ${sandboxProgram} up`);
-  if (!another) return note;
+const selectSandbox = (running: readonly Registration[], port: number | undefined): Registration => {
+  const candidates = port === undefined ? running : running.filter((registration) => registration.port === port);
+  const [registration, another] = candidates;
+  const portSuffix = port === undefined ? '' : ` on port ${port}`;
+  if (!registration) throw new SandboxError(`no sandbox is running${portSuffix}: start one with ${sandboxProgram} up`);
+  if (!another) return registration;
   throw new UsageError(
-    `several sandboxes are running: select one with --port ${wanted.map((each) => each.port).join(', ')}`,
+    `several sandboxes are running: select one with --port ${candidates.map((each) => each.port).join(', ')}`,
   );
 };
 
 /** Lists the running sandboxes, and removes the files of processes that were killed. */
-const runningIn = (folder: string): readonly Note[] =>
-  files(folder).flatMap((name) => {
+const listRunningSandboxes = (folder: string): readonly Registration[] =>
+  listFiles(folder).flatMap((name) => {
     const file = join(folder, name);
-    const note = Note.parse(JSON.parse(readFileSync(file, 'utf8')));
-    if (isAlive(note.pid)) return [note];
+    const registration = Registration.parse(JSON.parse(readFileSync(file, 'utf8')));
+    if (isAlive(registration.pid)) return [registration];
     rmSync(file, { force: true });
     return [];
   });
 
-const files = (folder: string): readonly string[] => {
+const listFiles = (folder: string): readonly string[] => {
   try {
     return readdirSync(folder).filter((name) => name.endsWith('.json'));
   } catch {

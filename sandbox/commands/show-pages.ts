@@ -1,45 +1,46 @@
 import { gdf, sandboxPort, sandboxProgram } from '../../cli/programs.ts';
 import { terminal } from '../../cli/terminal.ts';
-import { columns, indented, type Line, linesOf } from '../../cli/text.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { columns, indented, type Line, splitLines } from '../../cli/text.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Entry } from '../history.ts';
 import type { World } from '../world.ts';
 import { cachesWithClients } from './backed-up-caches.ts';
 
 /** The endpoint and configuration of a running sandbox. */
-type Reach = Pick<World, 'endpoint' | 'config'>;
+type SandboxTarget = Pick<World, 'endpoint' | 'config'>;
 
 /**
  * Prints the getting-started commands, then each page as it is sent. `file` is the configuration file, or undefined for
  * the demo.
  */
 export const showPages = (world: World, file: string | undefined): void => {
-  terminal.print(...bannerOf(world, file));
+  terminal.print(...formatBanner(world, file));
   const show = (entry: Entry): void => terminal.print(...pageEntryLines(entry, world));
   for (const entry of world.history.entries) show(entry);
   world.history.follow(show);
 };
 
-const portFlag = ({ endpoint }: Reach): string => {
+const portFlag = ({ endpoint }: SandboxTarget): string => {
   const { port } = new URL(endpoint);
   return Number(port) === sandboxPort ? '' : ` --port ${port}`;
 };
 
-const gdfFlags = (reach: Reach): string => ` --sandbox${portFlag(reach)}`;
+const gdfFlags = (sandbox: SandboxTarget): string => ` --sandbox${portFlag(sandbox)}`;
 
 /**
  * Formats a page for the sandbox's terminal, and returns nothing for other entries. Adds the sandbox options to the
  * page's commands, because sandbox clusters can share names with real ones. Pure.
  */
-export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, reach: Reach): readonly Line[] => {
+export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, sandbox: SandboxTarget): readonly Line[] => {
   if (kind !== 'page' && kind !== 'notice') return [];
   const message = String(detail?.message);
   const { AlarmName, NewStateValue, OldStateValue, NewStateReason, AlarmDescription } = Object(parseJson(message));
   const heading = `${new Date(at).toISOString().slice(11, 19)} UTC ${region}`;
   // Chat messages duplicate the page. A new alarm sends an `OK` that does not resolve anything.
   const isIncident =
-    name === namesIn(reach.config).pagerTopic && !(NewStateValue === 'OK' && OldStateValue === 'INSUFFICIENT_DATA');
+    name === deploymentNames(sandbox.config).pagerTopic &&
+    !(NewStateValue === 'OK' && OldStateValue === 'INSUFFICIENT_DATA');
   if (kind === 'notice')
     return isIncident ? [{ text: `${heading} ${name}: ${NewStateValue} ${AlarmName}`, style: 'dim' }] : [];
   // A single-line command is never wrapped, so it can be pasted.
@@ -47,7 +48,7 @@ export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, reach:
   return [
     '',
     { text: `${heading} page: ${detail?.subject}`, style: 'strong' },
-    ...linesOf(withoutConsole(text)).map((line) => `  ${pointed(line, reach)}`.trimEnd()),
+    ...splitLines(withoutConsole(text)).map((line) => `  ${redirectToSandbox(line, sandbox)}`.trimEnd()),
   ];
 };
 
@@ -59,27 +60,27 @@ const withoutConsole = (text: string): string =>
  * Like any subscriber, the sandbox only receives a page as text. A gdf command appears on its own line, in backticks,
  * or between a colon and the end of the sentence.
  */
-const pointed = (line: string, reach: Reach): string =>
+const redirectToSandbox = (line: string, sandbox: SandboxTarget): string =>
   line
-    .replace(/\baws (?=[a-z0-9]+ (?:wait )?[a-z-]+ --)/g, () => `aws --endpoint-url ${reach.endpoint} `)
+    .replace(/\baws (?=[a-z0-9]+ (?:wait )?[a-z-]+ --)/g, () => `aws --endpoint-url ${sandbox.endpoint} `)
     .replace(
       /^gdf (.+)|(?<=`)gdf ([^`]+)|(?<=: )gdf ([^.]+)/g,
-      (command) => `${gdf}${command.slice('gdf'.length)}${gdfFlags(reach)}`,
+      (command) => `${gdf}${command.slice('gdf'.length)}${gdfFlags(sandbox)}`,
     );
 
-const bannerOf = (world: World, file: string | undefined): readonly Line[] => {
+const formatBanner = (world: World, file: string | undefined): readonly Line[] => {
   const primary = world.datastores[0]?.primary.region ?? Object.values(world.config.backups ?? {})[0]?.home;
   const port = portFlag(world);
   const [cache] = cachesWithClients(world.config)[0] ?? [];
-  const ofCache = [
+  const cacheCommands = [
     [`${sandboxProgram} write ${cache}${port}`, '# writes like your application'],
     [`${sandboxProgram} kill ${cache}${port}`, '# kills only the cache'],
   ];
   return [
     { text: 'To rehearse an outage, run these in another terminal:', style: 'strong' },
     ...columns([
-      [pointed('gdf status', world), '# shows who can write'],
-      ...(cache !== undefined && world.datastores.length === 0 ? ofCache : []),
+      [redirectToSandbox('gdf status', world), '# shows who can write'],
+      ...(cache !== undefined && world.datastores.length === 0 ? cacheCommands : []),
       [`${sandboxProgram} blackout ${primary}${port}`, '# then follow the pages'],
       [`${sandboxProgram} heal ${primary}${port}`, '# ends the outage'],
       [`${sandboxProgram} addresses${port}`, '# shows how to connect'],

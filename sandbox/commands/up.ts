@@ -1,11 +1,11 @@
-import type { Played } from '../../cli/aws/sandbox.ts';
+import type { SimulatedSetup } from '../../cli/aws/sandbox.ts';
 import { sandboxPort } from '../../cli/programs.ts';
 import { terminal } from '../../cli/terminal.ts';
 import type { World, WorldOptions } from '../world.ts';
-import { addressCard } from './address-card.ts';
-import { type Command, helpCommand, namedPort, parse, port, UsageError } from './command-line.ts';
+import { type Command, getConfiguredPort, helpCommand, parse, port, UsageError } from './command-line.ts';
+import { getConnectionInfo } from './connection-info.ts';
 import { onSignals } from './on-signals.ts';
-import { announce } from './running.ts';
+import { registerSandbox } from './running.ts';
 
 const options = {
   config: { type: 'string' },
@@ -31,50 +31,64 @@ export const up: Command = {
     if (values.demo && values.config !== undefined) throw new UsageError('specify either --demo or --config');
     const { deployment } = values;
     if (values.demo && deployment !== undefined) throw new UsageError('specify either --demo or --deployment');
-    const ports = portsOf(values);
+    const ports = parsePorts(values);
 
-    const ending: (() => Promise<void>)[] = [];
+    const cleanupSteps: (() => Promise<void>)[] = [];
     onSignals(async () => {
-      for (const end of ending.reverse()) await end();
+      for (const cleanUp of cleanupSteps.reverse()) await cleanUp();
     });
     // Imported lazily, so that the other commands start quickly.
-    const [{ configInFolder }, { played }, { notPlayedLines }, { rehearsalOf }, { cautionsOf }] = await Promise.all([
+    const [
+      { findConfigFile: configInFolder },
+      { loadConfigWithHash },
+      { describeSandboxLimitations },
+      { prepareRehearsal },
+      { getRehearsalWarnings },
+    ] = await Promise.all([
       import('../../cli/config.ts'),
-      import('./played-config.ts'),
-      import('./not-played.ts'),
+      import('./simulated-config.ts'),
+      import('./limitations.ts'),
       import('../application/rehearsal.ts'),
-      import('../application/cautions.ts'),
+      import('../application/warnings.ts'),
     ]);
     const file = values.demo ? undefined : (values.config ?? configInFolder(deployment));
-    const toPlay = await played({ config: file, deployment, tls: values.tls });
-    const rehearsal = rehearsalOf(toPlay.config, { ...values, isDemo: file === undefined });
-    if (file !== undefined) terminal.say(...notPlayedLines(toPlay.config));
-    terminal.say(...cautionsOf(rehearsal.config, values, process.env));
+    const simulated = await loadConfigWithHash({ config: file, deployment, tls: values.tls });
+    const rehearsal = prepareRehearsal(simulated.config, { ...values, isDemo: file === undefined });
+    if (file !== undefined) terminal.say(...describeSandboxLimitations(simulated.config));
+    terminal.say(...getRehearsalWarnings(rehearsal.config, values, process.env));
     const onStep = values.json && !process.stderr.isTTY ? () => {} : showStep;
-    const world = await start({ ...toPlay, config: rehearsal.config, ...ports, onStep }, ending);
-    const application = await rehearsal.start(world, ending);
-    if (values.json) console.log(JSON.stringify({ ...addressCard(world), application }));
+    const world = await start({ ...simulated, config: rehearsal.config, ...ports, onStep }, cleanupSteps);
+    const application = await rehearsal.start(world, cleanupSteps);
+    if (values.json) console.log(JSON.stringify({ ...getConnectionInfo(world), application }));
     else (await import('./show-pages.ts')).showPages(world, file);
     return await new Promise<never>(() => {});
   },
 };
 
-const portsOf = (values: { readonly port?: string; readonly 'redis-port'?: string; readonly 'dns-port'?: string }) => {
+const parsePorts = (values: {
+  readonly port?: string;
+  readonly 'redis-port'?: string;
+  readonly 'dns-port'?: string;
+}) => {
   const redisPort = port('--redis-port', values['redis-port']);
   const dnsPort = port('--dns-port', values['dns-port']);
-  return { port: namedPort(values.port) ?? sandboxPort, ...(redisPort && { redisPort }), ...(dnsPort && { dnsPort }) };
+  return {
+    port: getConfiguredPort(values.port) ?? sandboxPort,
+    ...(redisPort && { redisPort }),
+    ...(dnsPort && { dnsPort }),
+  };
 };
 
 const showStep = (step: string): void => terminal.say({ text: `${step} …`, style: 'dim' });
 
-type StartOptions = Played & WorldOptions & Required<Pick<WorldOptions, 'onStep'>>;
+type StartOptions = SimulatedSetup & WorldOptions & Required<Pick<WorldOptions, 'onStep'>>;
 
 /** Starts a world and runs its first checks and backups. Adds the cleanup steps for a signal to `cleanupSteps`. */
-const start = async (options: StartOptions, ending: (() => Promise<void>)[]): Promise<World> => {
+const start = async (options: StartOptions, cleanupSteps: (() => Promise<void>)[]): Promise<World> => {
   const { config, onStep } = options;
   onStep('Building the functions and templates');
-  const { assemblyOf, startWorld } = await import('../world.ts');
-  const assembly = await assemblyOf(config);
+  const { getCloudAssembly, startWorld } = await import('../world.ts');
+  const assembly = await getCloudAssembly(config);
   const world = await startWorld({
     ...options,
     assembly,
@@ -82,14 +96,14 @@ const start = async (options: StartOptions, ending: (() => Promise<void>)[]): Pr
     alarms: 'running',
     makesFirstBackups: true,
   });
-  ending.push(world.stop);
+  cleanupSteps.push(world.stop);
   onStep('Running the first checks');
-  const { countFirstChecks, makeFirstChecks, watchCachesFirst } = await import('../world/first-checks.ts');
-  await countFirstChecks(world);
-  await makeFirstChecks(world);
+  const { seedProbeMetric, runFirstChecks, watchCachesFirst } = await import('../world/first-checks.ts');
+  await seedProbeMetric(world);
+  await runFirstChecks(world);
   await watchCachesFirst(world);
   if (Object.keys(config.backups ?? {}).length > 0) onStep('Taking the first backups');
   await (await import('../world/first-backups.ts')).makeFirstBackups(world);
-  ending.push(await announce(world));
+  cleanupSteps.push(await registerSandbox(world));
   return world;
 };

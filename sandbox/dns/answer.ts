@@ -1,9 +1,9 @@
-import { isInZone, type RecordSet, valuesOf } from '../aws/services/route53/record-set.ts';
+import { getRecordValues, isInZone, type RecordSet } from '../aws/services/route53/record-set.ts';
 import { characterStrings } from '../aws/services/route53/request.ts';
 import type { PublishedZone } from '../aws/services/route53/zone.ts';
 
 /** A record in a DNS response. Names have no trailing dot. `data` is an address, a name, TXT strings or an SOA. */
-export type Answer =
+export type DnsAnswer =
   | {
       readonly name: string;
       readonly ttl: number;
@@ -30,15 +30,15 @@ interface Soa {
 export interface Resolution {
   readonly rcode: 'NOERROR' | 'NXDOMAIN' | 'REFUSED';
   /** The CNAME chain, followed by the records at its end. */
-  readonly answers: readonly Answer[];
+  readonly answers: readonly DnsAnswer[];
   /** The SOA that specifies how long a negative answer can be cached. */
-  readonly authorities: readonly Answer[];
+  readonly authorities: readonly DnsAnswer[];
 }
 
 /** Returns the record sets for a name, or undefined if the name does not exist in the zone. */
-export const setsAt = (zone: PublishedZone, name: string): readonly RecordSet[] | undefined => {
-  const own = zone.sets.filter(({ Name }) => Name === name);
-  if (own.length > 0) return own;
+export const findRecordSets = (zone: PublishedZone, name: string): readonly RecordSet[] | undefined => {
+  const matching = zone.sets.filter(({ Name }) => Name === name);
+  if (matching.length > 0) return matching;
   return hasNode(zone, name) ? [] : undefined;
 };
 
@@ -53,13 +53,13 @@ const hasNode = (zone: PublishedZone, name: string): boolean =>
   name === zone.name || zone.sets.some(({ Name }) => isInZone(Name, name));
 
 /** Converts a record set's values to DNS answers. Skips types that the server cannot encode. */
-export const toAnswers = (set: RecordSet, name: string): Answer[] =>
-  valuesOf(set).flatMap((value) => {
+export const toAnswers = (set: RecordSet, name: string): DnsAnswer[] =>
+  getRecordValues(set).flatMap((value) => {
     const answer = toAnswer(set.Type, value, { name, ttl: set.TTL ?? 60 });
     return answer ? [answer] : [];
   });
 
-const toAnswer = (type: string, value: string, common: { name: string; ttl: number }): Answer | undefined => {
+const toAnswer = (type: string, value: string, common: { name: string; ttl: number }): DnsAnswer | undefined => {
   switch (type) {
     case 'A':
     case 'AAAA':
@@ -67,20 +67,20 @@ const toAnswer = (type: string, value: string, common: { name: string; ttl: numb
     case 'CNAME':
     case 'NS':
     case 'PTR':
-      return { ...common, type, data: dotless(value) };
+      return { ...common, type, data: stripTrailingDot(value) };
     case 'TXT':
       return { ...common, type, data: characterStrings(value) ?? [value] };
     case 'SOA':
-      return { ...common, type, data: soa(value.trim().split(/\s+/)) };
+      return { ...common, type, data: parseSoa(value.trim().split(/\s+/)) };
     default:
       return undefined;
   }
 };
 
 /** Removes the trailing dot, as DNS libraries do. */
-export const dotless = (name: string): string => name.replace(/\.$/, '');
+export const stripTrailingDot = (name: string): string => name.replace(/\.$/, '');
 
-const soa = ([mname = '', rname = '', ...numbers]: readonly string[]) => {
+const parseSoa = ([mname = '', rname = '', ...numbers]: readonly string[]) => {
   const [serial = 1, refresh = 7200, retry = 900, expire = 1_209_600, minimum = 86_400] = numbers.map(Number);
-  return { mname: dotless(mname), rname: dotless(rname), serial, refresh, retry, expire, minimum };
+  return { mname: stripTrailingDot(mname), rname: stripTrailingDot(rname), serial, refresh, retry, expire, minimum };
 };

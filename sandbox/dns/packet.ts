@@ -1,5 +1,5 @@
 import { type DecodedPacket, decode, encode, type Packet, type Answer as WireAnswer } from 'dns-packet';
-import type { Answer, Resolution } from './answer.ts';
+import type { DnsAnswer, Resolution } from './answer.ts';
 import type { Resolver } from './resolver.ts';
 
 const AUTHORITATIVE = 1 << 10;
@@ -26,43 +26,48 @@ export const answerPacket = (
   query: Buffer,
   { resolver, transport, note }: { resolver: Resolver; transport: 'udp' | 'tcp'; note?: (exchange: Exchange) => void },
 ): Buffer | undefined => {
-  const asked = decoded(query);
-  if (!asked) return undefined;
-  const [question] = asked.questions ?? [];
-  if ((asked.flags ?? 0) & OPCODE) return encode(reply(asked, { rcode: 'NOTIMP' }));
-  if (!question || asked.questions?.length !== 1) return encode(reply(asked, { rcode: 'FORMERR' }));
-  if (question.class !== 'IN' && question.class !== 'ANY') return encode(reply(asked, { rcode: 'REFUSED' }));
+  const request = decodeQuery(query);
+  if (!request) return undefined;
+  const [question] = request.questions ?? [];
+  if ((request.flags ?? 0) & OPCODE) return encode(reply(request, { rcode: 'NOTIMP' }));
+  if (!question || request.questions?.length !== 1) return encode(reply(request, { rcode: 'FORMERR' }));
+  if (question.class !== 'IN' && question.class !== 'ANY') return encode(reply(request, { rcode: 'REFUSED' }));
 
   const resolution = resolver.resolve(question.name, question.type);
   note?.({ name: question.name, type: question.type, resolution });
-  const whole = encode(reply(asked, resolution));
-  if (transport === 'tcp' || whole.length <= udpLimit(asked)) return whole;
-  return encode(reply(asked, { rcode: resolution.rcode, flags: TRUNCATED }));
+  const fullResponse = encode(reply(request, resolution));
+  if (transport === 'tcp' || fullResponse.length <= udpLimit(request)) return fullResponse;
+  return encode(reply(request, { rcode: resolution.rcode, flags: TRUNCATED }));
 };
 
 const reply = (
-  asked: DecodedPacket,
-  answer: { rcode: keyof typeof RCODES; flags?: number; answers?: readonly Answer[]; authorities?: readonly Answer[] },
+  request: DecodedPacket,
+  answer: {
+    rcode: keyof typeof RCODES;
+    flags?: number;
+    answers?: readonly DnsAnswer[];
+    authorities?: readonly DnsAnswer[];
+  },
 ): Packet => ({
   type: 'response',
-  ...(asked.id === undefined ? {} : { id: asked.id }),
+  ...(request.id === undefined ? {} : { id: request.id }),
   flags:
     AUTHORITATIVE |
     RECURSION_AVAILABLE |
-    ((asked.flags ?? 0) & (RECURSION_DESIRED | OPCODE)) |
+    ((request.flags ?? 0) & (RECURSION_DESIRED | OPCODE)) |
     (answer.flags ?? 0) |
     RCODES[answer.rcode],
-  questions: asked.questions ?? [],
+  questions: request.questions ?? [],
   answers: (answer.answers ?? []).map(toWire),
   authorities: (answer.authorities ?? []).map(toWire),
 });
 
-const toWire = (answer: Answer): WireAnswer =>
+const toWire = (answer: DnsAnswer): WireAnswer =>
   answer.type === 'TXT'
     ? { ...answer, class: 'IN', data: answer.data.map((text) => Buffer.from(text, 'latin1')) }
     : { ...answer, class: 'IN' };
 
-const decoded = (query: Buffer): DecodedPacket | undefined => {
+const decodeQuery = (query: Buffer): DecodedPacket | undefined => {
   try {
     const packet = decode(query);
     return packet.type === 'query' ? packet : undefined;
@@ -71,7 +76,7 @@ const decoded = (query: Buffer): DecodedPacket | undefined => {
   }
 };
 
-const udpLimit = (asked: DecodedPacket): number => {
-  const opt = asked.additionals?.find((record) => record.type === 'OPT');
+const udpLimit = (request: DecodedPacket): number => {
+  const opt = request.additionals?.find((record) => record.type === 'OPT');
   return opt?.type === 'OPT' ? Math.max(UDP_BYTES, opt.udpPayloadSize) : UDP_BYTES;
 };

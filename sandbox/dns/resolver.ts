@@ -1,6 +1,6 @@
 import { normaliseName } from '../aws/services/route53/record-set.ts';
 import type { PublishedZone } from '../aws/services/route53/zone.ts';
-import { type Answer, dotless, type Resolution, setsAt, toAnswers, zoneFor } from './answer.ts';
+import { type DnsAnswer, findRecordSets, type Resolution, stripTrailingDot, toAnswers, zoneFor } from './answer.ts';
 
 export interface ResolverDependencies {
   /** The propagated zones, from `route53.published`. */
@@ -20,7 +20,7 @@ export interface Resolver {
 /** The ElastiCache endpoint domain: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html */
 const ELASTICACHE = 'cache.amazonaws.com.';
 const ENDPOINT_TTL = 5;
-const CHAIN_MAX = 8;
+const MAX_CNAME_HOPS = 8;
 
 /**
  * Resolves Route 53 and ElastiCache names, as a VPC resolver does. Responses do not depend on the control planes, so
@@ -33,10 +33,10 @@ export const createResolver = ({ zones, names }: ResolverDependencies): Resolver
     return zone ? zoneAnswer(zone, name, type) : refused;
   };
   return {
-    resolve: (asked, type) => {
-      const answers: Answer[] = [];
-      let name = normaliseName(asked);
-      for (let hops = 0; hops < CHAIN_MAX; hops += 1) {
+    resolve: (queryName, type) => {
+      const answers: DnsAnswer[] = [];
+      let name = normaliseName(queryName);
+      for (let hops = 0; hops < MAX_CNAME_HOPS; hops += 1) {
         const { rcode, answers: found, authorities } = step(name, type);
         answers.push(...found);
         const [cname] = found;
@@ -53,29 +53,29 @@ export const createResolver = ({ zones, names }: ResolverDependencies): Resolver
 const refused: Resolution = { rcode: 'REFUSED', answers: [], authorities: [] };
 
 const endpointAnswer = (names: ReadonlyMap<string, string>, name: string, type: string): Resolution => {
-  const address = names.get(dotless(name));
+  const address = names.get(stripTrailingDot(name));
   if (address === undefined) return { rcode: 'NXDOMAIN', answers: [], authorities: [elasticacheSoa] };
   if (type !== 'A' && type !== 'ANY') return { rcode: 'NOERROR', answers: [], authorities: [elasticacheSoa] };
-  const answer: Answer = { name: dotless(name), type: 'A', ttl: ENDPOINT_TTL, data: address };
+  const answer: DnsAnswer = { name: stripTrailingDot(name), type: 'A', ttl: ENDPOINT_TTL, data: address };
   return { rcode: 'NOERROR', answers: [answer], authorities: [] };
 };
 
 const zoneAnswer = (zone: PublishedZone, name: string, type: string): Resolution => {
-  const sets = setsAt(zone, name);
+  const sets = findRecordSets(zone, name);
   const soa = zone.sets.filter(({ Name, Type }) => Type === 'SOA' && Name === zone.name);
-  const authorities = soa.flatMap((set) => toAnswers(set, dotless(zone.name)));
+  const authorities = soa.flatMap((set) => toAnswers(set, stripTrailingDot(zone.name)));
   if (!sets) return { rcode: 'NXDOMAIN', answers: [], authorities };
   const byType = Map.groupBy(sets, (set) => set.Type);
-  const wanted = type === 'ANY' ? [...byType.keys()] : [byType.has('CNAME') ? 'CNAME' : type];
+  const requestedTypes = type === 'ANY' ? [...byType.keys()] : [byType.has('CNAME') ? 'CNAME' : type];
   const answers = [...byType]
-    .filter(([each]) => wanted.includes(each))
+    .filter(([each]) => requestedTypes.includes(each))
     // If there are several weighted sets, the first one is returned. Alias records are not resolved.
-    .flatMap(([, [first]]) => (first ? toAnswers(first, dotless(name)) : []));
+    .flatMap(([, [first]]) => (first ? toAnswers(first, stripTrailingDot(name)) : []));
   return { rcode: 'NOERROR', answers, authorities: answers.length > 0 ? [] : authorities };
 };
 
-const elasticacheSoa: Answer = {
-  name: dotless(ELASTICACHE),
+const elasticacheSoa: DnsAnswer = {
+  name: stripTrailingDot(ELASTICACHE),
   type: 'SOA',
   ttl: 60,
   data: {

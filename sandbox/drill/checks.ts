@@ -1,64 +1,70 @@
 import { checkers, describeViolation } from '../checkers.ts';
-import { judgeApplication } from './application/checks.ts';
+import { evaluateApplication } from './application/checks.ts';
 import {
-  clientsCameBack,
-  clientsFeltIt,
+  clientsAffected,
+  clientsRecovered,
+  dnsTakeoverWorked,
+  getFailoverOutput,
   lossWithinBound,
-  nameFollowed,
   noLateWrites,
-  timesToLiveSurvive,
-  toldIn,
+  ttlsPreserved,
 } from './checks/clients.ts';
 import { proxyFollowed, proxyLostNothing, proxyRead } from './checks/proxy.ts';
 import {
-  oldPrimaryFollows,
   oldPrimaryNeverPublishesItself,
+  oldPrimaryRejoined,
   parametersAgree,
   recordAgrees,
 } from './checks/publication.ts';
-import { gameDayPassed, nothingLost, peopleReadIt } from './checks/switchover.ts';
+import { gameDayPassed, nothingLost, switchoverWasPaged } from './checks/switchover.ts';
 import {
   executionsEnded,
+  failoverWasPaged,
   functionsHealthy,
-  peopleWereTold,
-  promotedForCause,
-  promotedHeir,
+  noEarlyPromotion,
   promotedOnce,
+  standbyPromoted,
 } from './checks/workflow.ts';
 import type { Check, Observation } from './observation.ts';
 import type { DrillKind } from './scene.ts';
 
-const noPromiseBroken: Check = {
+const noGuaranteeViolated: Check = {
   name: 'no-promise-broken',
   title: () => `no guarantee in docs/safety.md was violated (${checkers.length} checkers)`,
   violations: ({ broken }) => broken.map(describeViolation),
 };
 
-const always: readonly Check[] = [
+const commonChecks: readonly Check[] = [
   promotedOnce,
-  promotedHeir,
+  standbyPromoted,
   parametersAgree,
   recordAgrees,
-  clientsCameBack,
+  clientsRecovered,
   noLateWrites,
-  timesToLiveSurvive,
-  oldPrimaryFollows,
+  ttlsPreserved,
+  oldPrimaryRejoined,
   oldPrimaryNeverPublishesItself,
   executionsEnded,
   functionsHealthy,
-  noPromiseBroken,
+  noGuaranteeViolated,
 ];
 
-export const checks: readonly Check[] = [clientsFeltIt, promotedForCause, lossWithinBound, peopleWereTold, ...always];
+export const checks: readonly Check[] = [
+  clientsAffected,
+  noEarlyPromotion,
+  lossWithinBound,
+  failoverWasPaged,
+  ...commonChecks,
+];
 
-const checksOf: Readonly<Record<DrillKind, readonly Check[]>> = {
+const checksByKind: Readonly<Record<DrillKind, readonly Check[]>> = {
   loss: checks,
-  switchover: [nothingLost, peopleReadIt, ...always],
-  'game-day': [gameDayPassed, nothingLost, executionsEnded, functionsHealthy, noPromiseBroken],
+  switchover: [nothingLost, switchoverWasPaged, ...commonChecks],
+  'game-day': [gameDayPassed, nothingLost, executionsEnded, functionsHealthy, noGuaranteeViolated],
 };
 
 /** The result of one check. `held` means that the check passed. */
-export interface Verdict {
+export interface DrillCheckResult {
   readonly check: string;
   readonly title: string;
   readonly held: boolean;
@@ -66,26 +72,31 @@ export interface Verdict {
 }
 
 /** The maximum number of violations that a report lists per check. */
-const MOST = 10;
+const MAX_VIOLATIONS = 10;
 
 /** Runs the checks against an observation. Pure. */
-export const judge = (observation: Observation): readonly Verdict[] => {
+export const runDrillChecks = (observation: Observation): readonly DrillCheckResult[] => {
   const { scene, application } = observation;
-  const verdicts = [
-    ...(scene.losesRoute53 ? [nameFollowed] : []),
-    ...checksOf[scene.kind],
+  const results = [
+    ...(scene.losesRoute53 ? [dnsTakeoverWorked] : []),
+    ...checksByKind[scene.kind],
     ...(scene.proxy ? [proxyFollowed, proxyLostNothing] : []),
     // The primary keeps responding during a planned move, so the proxy never falls back to a replica.
     ...(scene.staleReads && scene.kind === 'loss' ? [proxyRead] : []),
   ].map(({ name, title, violations }) => {
     const found = violations(observation);
-    return { check: name, title: title(observation), held: found.length === 0, violations: found.slice(0, MOST) };
+    return {
+      check: name,
+      title: title(observation),
+      held: found.length === 0,
+      violations: found.slice(0, MAX_VIOLATIONS),
+    };
   });
-  return [...verdicts, ...(application ? judgeApplication(application, keptUntil(observation)) : [])];
+  return [...results, ...(application ? evaluateApplication(application, getDurabilityCutoff(observation)) : [])];
 };
 
 /** Writes may only be lost in a Region outage, and only after the recovery point that the run reported. */
-const keptUntil = (observation: Observation): number => {
-  const { recoveryPoint } = toldIn(observation);
+const getDurabilityCutoff = (observation: Observation): number => {
+  const { recoveryPoint } = getFailoverOutput(observation);
   return observation.scene.kind === 'loss' && recoveryPoint ? Date.parse(recoveryPoint) : Number.POSITIVE_INFINITY;
 };

@@ -2,7 +2,7 @@ import { drillProgram } from '../../cli/programs.ts';
 import { columns, indented, type Line } from '../../cli/text.ts';
 import { Kind } from '../../functions/contract/backups.ts';
 import { parse, UsageError, wholeNumber } from '../commands/command-line.ts';
-import type { ConfigFlags } from '../commands/played-config.ts';
+import type { ConfigFlags } from '../commands/simulated-config.ts';
 import type { DrillKind } from './scene.ts';
 
 export interface Flags extends ConfigFlags {
@@ -84,13 +84,13 @@ export const help: readonly Line[] = [
   'Exit status: 0 if every check passed, 1 if a check failed, 2 if the drill could not start.',
 ];
 
-interface Kinds {
+interface DrillKindFlags {
   readonly switchover?: boolean;
   readonly 'game-day'?: boolean;
   readonly restore?: boolean;
 }
 
-const kindOf = (values: Kinds): DrillKind => {
+const parseDrillKind = (values: DrillKindFlags): DrillKind => {
   const given = (['switchover', 'game-day', 'restore'] as const).filter((kind) => values[kind]);
   if (given.length > 1)
     throw new UsageError(`${given.map((kind) => `--${kind}`).join(' and ')} are different drills: specify only one`);
@@ -98,7 +98,7 @@ const kindOf = (values: Kinds): DrillKind => {
   return values['game-day'] ? 'game-day' : 'loss';
 };
 
-interface KindFlags extends Kinds {
+interface CacheKindFlags extends DrillKindFlags {
   readonly kind?: string;
   readonly config?: string;
   readonly deployment?: string;
@@ -106,31 +106,42 @@ interface KindFlags extends Kinds {
   readonly 'cluster-mode'?: boolean;
 }
 
-const cacheKindOf = ({ kind, restore, config, deployment, exported, ...more }: KindFlags): Kind | undefined => {
+const parseCacheKind = ({
+  kind,
+  restore,
+  config,
+  deployment,
+  exported,
+  ...otherFlags
+}: CacheKindFlags): Kind | undefined => {
   if (kind === undefined) return undefined;
-  const { data: known } = Kind.safeParse(kind);
-  if (!known) throw new UsageError(`--kind expects serverless or node, not '${kind}'`);
+  const { data: cacheKind } = Kind.safeParse(kind);
+  if (!cacheKind) throw new UsageError(`--kind expects serverless or node, not '${kind}'`);
   if (!restore) throw new UsageError('that kind of cache can only be protected by backups: add --restore');
   if ((config ?? deployment ?? exported) !== undefined)
     throw new UsageError("--kind only applies to the demo: set kind on your configuration's first cache under backups");
-  if (known === 'node' && more['cluster-mode'])
+  if (cacheKind === 'node' && otherFlags['cluster-mode'])
     throw new UsageError('a standalone node does not support cluster mode: remove --cluster-mode');
-  return known;
+  return cacheKind;
 };
 
-interface ProxyFlags extends Kinds {
+interface ProxyFlags extends DrillKindFlags {
   readonly proxy?: boolean;
   readonly 'stale-reads'?: boolean;
 }
 
-const proxyOf = ({ proxy, 'stale-reads': staleReads, restore }: ProxyFlags): Pick<Flags, 'proxy' | 'staleReads'> => {
+const parseProxyFlags = ({
+  proxy,
+  'stale-reads': staleReads,
+  restore,
+}: ProxyFlags): Pick<Flags, 'proxy' | 'staleReads'> => {
   const given = [proxy && '--proxy', staleReads && '--stale-reads'].filter(Boolean).join(' and ');
   if (given && restore) throw new UsageError(`a proxy does not follow a restore: remove ${given}`);
   if (staleReads && !proxy) throw new UsageError('--stale-reads is a proxy setting: add --proxy');
   return { ...(proxy && { proxy }), ...(staleReads && { staleReads }) };
 };
 
-const text = { type: 'string' } as const;
+const stringOption = { type: 'string' } as const;
 const options = {
   help: { type: 'boolean', short: 'h' },
   json: { type: 'boolean' },
@@ -146,16 +157,16 @@ const options = {
   'stale-reads': { type: 'boolean' },
   restart: { type: 'boolean' },
   'cluster-mode': { type: 'boolean' },
-  kind: text,
-  config: text,
-  deployment: text,
-  exported: text,
-  keys: text,
-  seed: text,
-  timeout: text,
-  port: text,
-  'redis-port': text,
-  'dns-port': text,
+  kind: stringOption,
+  config: stringOption,
+  deployment: stringOption,
+  exported: stringOption,
+  keys: stringOption,
+  seed: stringOption,
+  timeout: stringOption,
+  port: stringOption,
+  'redis-port': stringOption,
+  'dns-port': stringOption,
 } as const;
 
 /** Parses the command line. Throws `UsageError`. */
@@ -166,19 +177,19 @@ export const readFlags = (args: readonly string[]): Flags => {
   if (values.restart && values.test) throw new UsageError('a restore test does not restart services: remove --restart');
   if (values.exported !== undefined && values.restart)
     throw new UsageError('--restart cannot add a service to an export: list ecsServices in the configuration');
-  const numberOf = (flag: 'port' | 'redis-port' | 'dns-port'): number | undefined =>
+  const parsePort = (flag: 'port' | 'redis-port' | 'dns-port'): number | undefined =>
     wholeNumber(`--${flag}`, values[flag], { least: 1, most: 65_535 });
-  const [port, redisPort, dnsPort] = [numberOf('port'), numberOf('redis-port'), numberOf('dns-port')];
-  const cacheKind = cacheKindOf(values);
+  const [port, redisPort, dnsPort] = [parsePort('port'), parsePort('redis-port'), parsePort('dns-port')];
+  const cacheKind = parseCacheKind(values);
   // Pipelines cannot span shards, so each key takes longer in cluster mode.
-  const usualKeys = values['cluster-mode'] || cacheKind === 'serverless' ? 100_000 : 1_000_000;
+  const defaultKeys = values['cluster-mode'] || cacheKind === 'serverless' ? 100_000 : 1_000_000;
   const timeout = wholeNumber('--timeout', values.timeout, { least: 30, most: 3600 });
   return {
     help: values.help ?? false,
     json: values.json ?? false,
     keep: values.keep ?? false,
     ...(values['route53-up'] && { route53Up: true }),
-    ...proxyOf(values),
+    ...parseProxyFlags(values),
     ...(values.restart && { restart: true }),
     ...(values['cluster-mode'] && { clusterMode: true }),
     ...(cacheKind && { cacheKind }),
@@ -186,11 +197,11 @@ export const readFlags = (args: readonly string[]): Flags => {
     ...(values.deployment !== undefined && { deployment: values.deployment }),
     ...(values.config !== undefined && { config: values.config }),
     ...(values.exported !== undefined && { exported: values.exported }),
-    kind: kindOf(values),
+    kind: parseDrillKind(values),
     restore: values.restore ?? false,
     ...(values.outage && { outage: true }),
     ...(values.test && { test: true }),
-    keys: wholeNumber('--keys', values.keys, { least: 10, most: 10_000_000 }) ?? usualKeys,
+    keys: wholeNumber('--keys', values.keys, { least: 10, most: 10_000_000 }) ?? defaultKeys,
     seed: wholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? 1,
     ...(timeout && { timeoutMs: timeout * 1000 }),
     ports: { ...(port && { port }), ...(redisPort && { redisPort }), ...(dnsPort && { dnsPort }) },

@@ -12,26 +12,26 @@ interface Process {
 }
 
 /** Lists all descendants of a process, by default the current one. */
-export const descendants = (of: number = process.pid): Process[] => {
-  const all = allProcesses();
-  const below = (parent: number): Process[] =>
-    all.filter((each) => each.parent === parent).flatMap((each) => [each, ...below(each.pid)]);
-  return below(of);
+export const descendants = (rootPid: number = process.pid): Process[] => {
+  const all = listProcesses();
+  const listDescendants = (parent: number): Process[] =>
+    all.filter((each) => each.parent === parent).flatMap((each) => [each, ...listDescendants(each.pid)]);
+  return listDescendants(rootPid);
 };
 
 /** Returns the RSS of a process and its descendants, in MB. Shared pages are counted once per process. */
-export const residentMb = (of: number = process.pid): number => {
-  const all = [...allProcesses().filter(({ pid }) => pid === of), ...descendants(of)];
+export const residentMb = (rootPid: number = process.pid): number => {
+  const all = [...listProcesses().filter(({ pid }) => pid === rootPid), ...descendants(rootPid)];
   return Math.round(all.reduce((sum, { residentKb }) => sum + residentKb, 0) / 1024);
 };
 
 /** Whether a process exists and is not a zombie. */
-export const isAlive = (pid: number): boolean => allProcesses().some((each) => each.pid === pid);
+export const isAlive = (pid: number): boolean => listProcesses().some((each) => each.pid === pid);
 
 /** Some containers do not have `ps`, and macOS does not have /proc. */
-const allProcesses = (): Process[] => (existsSync('/proc/self/status') ? fromProc() : fromPs());
+const listProcesses = (): Process[] => (existsSync('/proc/self/status') ? listFromProc() : listWithPs());
 
-const fromPs = (): Process[] =>
+const listWithPs = (): Process[] =>
   execFileSync('ps', ['-A', '-o', 'pid=,ppid=,rss=,stat='], { encoding: 'utf8' })
     .split('\n')
     .map((line) => line.trim().split(/\s+/))
@@ -39,18 +39,18 @@ const fromPs = (): Process[] =>
     .map(([pid, parent, residentKb]) => ({ pid: Number(pid), parent: Number(parent), residentKb: Number(residentKb) }));
 
 /** See `status` in proc(5): State starts with a letter. VmRSS is in kB, and is absent if the process has no memory. */
-const fromProc = (): Process[] =>
+const listFromProc = (): Process[] =>
   readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .flatMap((name) => {
-      const status = read(`/proc/${name}/status`) ?? '';
+      const status = tryReadFile(`/proc/${name}/status`) ?? '';
       const field = (label: string): string | undefined => new RegExp(`^${label}:\\s+(\\w+)`, 'm').exec(status)?.[1];
       const [state, parent] = [field('State'), field('PPid')];
       if (state === undefined || state === 'Z' || parent === undefined) return [];
       return [{ pid: Number(name), parent: Number(parent), residentKb: Number(field('VmRSS') ?? 0) }];
     });
 
-const read = (file: string): string | undefined => {
+const tryReadFile = (file: string): string | undefined => {
   try {
     return readFileSync(file, 'utf8');
   } catch {
@@ -60,7 +60,7 @@ const read = (file: string): string | undefined => {
 };
 
 /** Returns the versions of this project, Node, the Redis server and the operating system. */
-export const versionsOf = async (world: World): Promise<DrillReport['versions']> => ({
+export const getDrillVersions = async (world: World): Promise<DrillReport['versions']> => ({
   project: projectVersion(),
   node: process.version,
   redis: await serverVersion(world),

@@ -10,7 +10,10 @@ interface Outage {
   readonly backAt: number | undefined;
 }
 
-export const outageOf = ({ name, writes, errors }: ObservedClient, { home, standby }: Observation['scene']): Outage => {
+export const measureClientOutage = (
+  { name, writes, errors }: ObservedClient,
+  { home, standby }: Observation['scene'],
+): Outage => {
   const backAt = writes.find(({ region }) => region === standby)?.at;
   const last = writes.findLast(({ region, at }) => region === home && (backAt === undefined || at <= backAt))?.at;
   const outageMs = last === undefined || backAt === undefined ? undefined : backAt - last;
@@ -33,10 +36,10 @@ export const readOutageMs = ({ readsAt, clientsStoppedAt, milestones }: Observat
  * its writes until the next health check, and the client then waits for the key. A write therefore only counts if
  * further writes followed.
  */
-export const proxyClientBackAt = ({ byDefault, milestones, scene }: Observation): number | undefined => {
+export const proxyClientBackAt = ({ defaultClient, milestones, scene }: Observation): number | undefined => {
   const { promotionWritable = Number.POSITIVE_INFINITY } = milestones;
-  const wentOn = (from: number): boolean => byDefault.some(({ at }) => at > from + 500 && at <= from + 1000);
-  return byDefault.find(({ at }) => at >= promotionWritable && (!scene.staleReads || wentOn(at)))?.at;
+  const keptWriting = (from: number): boolean => defaultClient.some(({ at }) => at > from + 500 && at <= from + 1000);
+  return defaultClient.find(({ at }) => at >= promotionWritable && (!scene.staleReads || keptWriting(at)))?.at;
 };
 
 const allWrites = ({ clients }: Observation): Write[] => clients.flatMap(({ writes }) => writes);
@@ -54,7 +57,7 @@ export const lateWrites = (observation: Observation): Write[] => {
 };
 
 /** Lists the writes from before the blackout that survived. */
-export const survivors = (observation: Observation): Write[] => {
+export const survivingWrites = (observation: Observation): Write[] => {
   const { began } = observation.milestones;
   return allWrites(observation).filter(
     ({ key, at }) => began !== undefined && at < began && observation.stored.has(key),

@@ -1,8 +1,8 @@
-import { workflowOf } from '../../functions/contract/deployment.ts';
+import { getWorkflowName } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
-import { isFollowPage } from './application/history.ts';
-import type { Scene } from './scene.ts';
+import { isRolloutCompletePage } from './application/history.ts';
+import type { DrillScene } from './scene.ts';
 
 /**
  * The time of each failover or switchover step, in milliseconds since the epoch. Undefined if the step did not happen.
@@ -29,7 +29,7 @@ export interface Milestones {
   readonly demoted: number | undefined;
   readonly followed: number | undefined;
   /** A page reported that the old primary has rejoined as a secondary. */
-  readonly toldFollowing: number | undefined;
+  readonly rejoinNotified: number | undefined;
 }
 
 const isBlackout = ({ kind, name, detail }: Entry, home: string): boolean =>
@@ -40,14 +40,14 @@ const isRequest = ({ kind, name, detail }: Entry): boolean =>
 
 const isPause = ({ kind, detail }: Entry): boolean => kind === 'function' && Object(detail?.pause).until > 0;
 
-export const raisesFlag = ({ kind, name, detail }: Entry, { datastore }: Scene): boolean =>
+export const raisesFlag = ({ kind, name, detail }: Entry, { datastore }: DrillScene): boolean =>
   kind === 'call' && name === 's3:PutObject' && detail?.outcome === 'OK' && Object(detail.input).Key === datastore;
 
-export const seesFlag = ({ name, detail }: Entry, { datastore }: Scene): boolean =>
+export const detectsFlag = ({ name, detail }: Entry, { datastore }: DrillScene): boolean =>
   name === 'route53:HealthChanged' && detail?.path === `/${datastore}` && detail.isHealthy === false;
 
 /** Finds each milestone as the first matching entry after the preceding milestone. */
-export const milestonesOf = (entries: readonly Entry[], scene: Scene): Milestones => {
+export const findDrillMilestones = (entries: readonly Entry[], scene: DrillScene): Milestones => {
   const { datastore, home, standby, parameter, kind: drill } = scene;
   const isPlanned = drill !== 'loss';
   const first = (after: number | undefined, matches: (entry: Entry) => boolean): number | undefined =>
@@ -56,7 +56,7 @@ export const milestonesOf = (entries: readonly Entry[], scene: Scene): Milestone
     entry.kind === 'effect' && entry.name === name && (region === undefined || entry.region === region);
   const put = (region: string) => (entry: Entry) =>
     effect('ssm:PutParameter', region)(entry) && entry.detail?.parameter === parameter;
-  const left = (state: string) => (entry: Entry) =>
+  const exitedState = (state: string) => (entry: Entry) =>
     entry.kind === 'state' && entry.region === standby && entry.name === state && entry.detail?.at === 'exited';
 
   const isStart = scene.outage ? isPause : isRequest;
@@ -67,17 +67,17 @@ export const milestonesOf = (entries: readonly Entry[], scene: Scene): Milestone
       kind === 'alarm' && region === standby && name === names.primaryDownAlarm(datastore) && detail?.to === 'ALARM',
   );
   const promotionCalled = first(began, effect('elasticache:promotion-accepted'));
-  const promoted = [effect('elasticache:writable'), effect('elasticache:promoted')].map((is) =>
-    first(promotionCalled, is),
+  const promoted = [effect('elasticache:writable'), effect('elasticache:promoted')].map((matches) =>
+    first(promotionCalled, matches),
   );
   const recordChanged = first(promotionCalled, effect('route53:ChangeResourceRecordSets'));
   const healed = first(
     began,
     ({ kind, name, detail }) => kind === 'fault' && name === 'heal' && detail?.region === home,
   );
-  const verified = first(promotionCalled, left('VerifyCutover'));
-  const isBack = isPlanned ? promotionCalled : healed;
-  const followed = first(isBack, put(home));
+  const verified = first(promotionCalled, exitedState('VerifyCutover'));
+  const rejoinFrom = isPlanned ? promotionCalled : healed;
+  const followed = first(rejoinFrom, put(home));
   return {
     began,
     alarm,
@@ -87,25 +87,25 @@ export const milestonesOf = (entries: readonly Entry[], scene: Scene): Milestone
         kind === 'execution' &&
         region === standby &&
         name === 'RUNNING' &&
-        workflowOf(String(detail?.stateMachine)) === names.stateMachine,
+        getWorkflowName(String(detail?.stateMachine)) === names.stateMachine,
     ),
     promotionCalled,
     promotionWritable: promoted[0],
     promotionVisible: promoted.reduce((a, b) => (a === undefined || b === undefined ? undefined : Math.max(a, b))),
     parameterPublished: first(promotionCalled, put(standby)),
     flagRaised: first(promotionCalled, (entry) => raisesFlag(entry, scene)),
-    flagSeen: first(promotionCalled, (entry) => seesFlag(entry, scene)),
+    flagSeen: first(promotionCalled, (entry) => detectsFlag(entry, scene)),
     recordChanged,
     recordInSync: first(recordChanged, effect('route53:InSync')),
     verified,
     // Only the run that promoted verifies the cutover. Another run may close before it does.
-    closed: first(verified, left('CloseIncident')),
+    closed: first(verified, exitedState('CloseIncident')),
     healed,
-    demoted: first(isBack, effect('elasticache:demoted', home)),
+    demoted: first(rejoinFrom, effect('elasticache:demoted', home)),
     followed,
-    toldFollowing: first(
+    rejoinNotified: first(
       followed,
-      (entry) => entry.kind === 'page' && entry.region === standby && !isFollowPage(entry),
+      (entry) => entry.kind === 'page' && entry.region === standby && !isRolloutCompletePage(entry),
     ),
   };
 };

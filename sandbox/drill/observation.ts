@@ -2,12 +2,12 @@ import type { PublishedEndpoint } from '../../functions/contract/published-endpo
 import type { Violation } from '../checkers.ts';
 import type { Entry } from '../history.ts';
 import type { ObservedApplication } from './application/observed.ts';
-import type { Acknowledged } from './clients/session-client.ts';
+import type { SessionWrite } from './clients/session-client.ts';
 import type { Milestones } from './milestones.ts';
-import type { Scene } from './scene.ts';
+import type { DrillScene } from './scene.ts';
 
 /** An acknowledged write, and the Region whose server acknowledged it. */
-export interface Write extends Acknowledged {
+export interface Write extends SessionWrite {
   /** Undefined if the address does not belong to a member. */
   readonly region: string | undefined;
 }
@@ -19,7 +19,7 @@ export interface ObservedClient {
 }
 
 /** A key on the new primary at the end of the drill. */
-export interface Stored {
+export interface StoredKey {
   readonly value: string;
   /** Negative if the key never expires. */
   readonly timeToLiveMs: number;
@@ -29,12 +29,12 @@ export interface Stored {
 
 /** The input to the checks. */
 export interface Observation {
-  readonly scene: Scene;
+  readonly scene: DrillScene;
   readonly entries: readonly Entry[];
   readonly milestones: Milestones;
   readonly clients: readonly ObservedClient[];
   /** The acknowledged writes of the client with default settings. */
-  readonly byDefault: readonly Acknowledged[];
+  readonly defaultClient: readonly SessionWrite[];
   /** The times of that client's successful reads. It only reads when it is behind the proxy. */
   readonly readsAt: readonly number[];
   /** Only present if the datastore has ECS services. */
@@ -44,7 +44,7 @@ export interface Observation {
   /** The DNS server's responses at the end. */
   readonly record: { readonly target: string | undefined; readonly epoch: string | undefined };
   /** The clients' keys on the new primary. */
-  readonly stored: ReadonlyMap<string, Stored>;
+  readonly stored: ReadonlyMap<string, StoredKey>;
   /** `master_link_status` of the old primary at the end. */
   readonly oldPrimaryLink: string | undefined;
   /** The violated guarantees from docs/safety.md. */
@@ -64,4 +64,4 @@ export interface Check {
 }
 
 /** Returns the message if the condition is false. */
-export const unless = (holds: boolean, sentence: string): readonly string[] => (holds ? [] : [sentence]);
+export const violationUnless = (condition: boolean, message: string): readonly string[] => (condition ? [] : [message]);

@@ -1,59 +1,59 @@
 import { Resolver } from 'node:dns/promises';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { recordOf } from '../checkers/record-of-world.ts';
+import { buildRunRecord } from '../checkers/run-record.ts';
 import { checkAll } from '../checkers.ts';
 import type { DatastoreServers, World } from '../world.ts';
-import type { DrilledApplication } from './application/drilled-application.ts';
+import type { DrillApplication } from './application/drill-application.ts';
 import type { DefaultClient } from './clients/default-client.ts';
-import { clientAt, inBulk } from './clients/redis-client.ts';
+import { bulkSettings, createDrillClient } from './clients/redis-client.ts';
 import type { SessionClient } from './clients/session-client.ts';
-import { milestonesOf } from './milestones.ts';
-import type { Observation, Stored } from './observation.ts';
-import type { Scene } from './scene.ts';
+import { findDrillMilestones } from './milestones.ts';
+import type { Observation, StoredKey } from './observation.ts';
+import { redisFailureError } from './redis-failure.ts';
+import type { DrillScene } from './scene.ts';
 import { clientSettings } from './settings.ts';
-import { storedIn } from './stored.ts';
-import { unanswered } from './unanswered.ts';
+import { readStoredKeys } from './stored-keys.ts';
 
-interface Observed {
+interface DrillClients {
   readonly clients: readonly SessionClient[];
-  readonly byDefault: DefaultClient;
+  readonly defaultClient: DefaultClient;
   readonly clientsStoppedAt: number;
-  readonly application?: DrilledApplication | undefined;
+  readonly application?: DrillApplication | undefined;
 }
 
 /** Collects the input to the checks, after the clients have stopped. */
 export const observe = async (
   world: World,
-  scene: Scene,
-  { clients, byDefault, clientsStoppedAt, application }: Observed,
+  scene: DrillScene,
+  { clients, defaultClient, clientsStoppedAt, application }: DrillClients,
 ): Promise<Observation> => {
-  const servers = serversOf(world, scene);
-  const published = publishedIn(world, scene);
-  const regionAt = regionsByHost(world, servers);
+  const servers = getDrillServers(world, scene);
+  const published = readPublishedEndpoints(world, scene);
+  const findRegion = createRegionLookup(world, servers);
   const observed = clients.map(({ name, acknowledged, errors }) => ({
     name,
     errors,
-    writes: acknowledged.map((write) => ({ ...write, region: regionAt(write.host) })),
+    writes: acknowledged.map((write) => ({ ...write, region: findRegion(write.host) })),
   }));
   const { primary, configuration = '' } = published[scene.standby] ?? {};
-  const writes = [...observed.flatMap((client) => client.writes), ...byDefault.acknowledged];
+  const writes = [...observed.flatMap((client) => client.writes), ...defaultClient.acknowledged];
   const keys = [...writes.map(({ key }) => key), ...(application?.keys() ?? [])];
   const host = servers.names().get(primary ?? configuration);
-  const stored = await storedAt({ host, servers, keys, now: world.clock.now });
-  const milestones = milestonesOf(world.history.entries, scene);
+  const stored = await readKeysAt({ host, servers, keys, now: world.clock.now });
+  const milestones = findDrillMilestones(world.history.entries, scene);
   return {
     scene,
     entries: [...world.history.entries],
     milestones,
     clients: observed,
-    byDefault: byDefault.acknowledged,
-    readsAt: byDefault.readsAt,
+    defaultClient: defaultClient.acknowledged,
+    readsAt: defaultClient.readsAt,
     published,
-    record: await recordIn(world, scene),
+    record: await resolveDnsRecords(world, scene),
     stored,
     application: application?.observed({ from: scene.standby, leftAt: milestones.promotionWritable, stored }),
     oldPrimaryLink: await oldPrimaryLink(world, scene),
-    broken: checkAll(recordOf(world)),
+    broken: checkAll(buildRunRecord(world)),
     timeToLiveMs: clientSettings.timeToLiveMs,
     clientsStoppedAt,
   };
@@ -62,10 +62,10 @@ export const observe = async (
 /**
  * Returns the old primary's `master_link_status`, which is only `up` if it is `up` on the first node of every shard.
  */
-export const oldPrimaryLink = async (world: World, scene: Scene): Promise<string | undefined> => {
+export const oldPrimaryLink = async (world: World, scene: DrillScene): Promise<string | undefined> => {
   const planned = world.datastores.find(({ name }) => name === scene.datastore);
   const first = new RegExp(`^${planned?.primary.id}(-\\d{4})?-001(-${scene.home})?$`);
-  const { nodes, replication } = serversOf(world, scene);
+  const { nodes, replication } = getDrillServers(world, scene);
   const links = await Promise.all(
     nodes.filter((node) => first.test(node)).map((node) => replication(node, 'master_link_status')),
   );
@@ -73,9 +73,9 @@ export const oldPrimaryLink = async (world: World, scene: Scene): Promise<string
 };
 
 /** Reads each member Region's parameter. The value is undefined if it is missing or invalid. */
-export const publishedIn = (
+export const readPublishedEndpoints = (
   { ssm }: { readonly ssm: Pick<World['ssm'], 'value'> },
-  { members, parameter }: Pick<Scene, 'members' | 'parameter'>,
+  { members, parameter }: Pick<DrillScene, 'members' | 'parameter'>,
 ): Observation['published'] =>
   Object.fromEntries(members.map((region) => [region, parse(ssm.value(region, parameter))]));
 
@@ -87,21 +87,21 @@ const parse = (text = 'null'): PublishedEndpoint | undefined => {
   }
 };
 
-export const serversOf = ({ redis }: World, { datastore }: Scene): DatastoreServers => {
+export const getDrillServers = ({ redis }: World, { datastore }: DrillScene): DatastoreServers => {
   const servers = redis.get(datastore);
   if (!servers) throw new RangeError(`the sandbox has no servers for ${datastore}`);
   return servers;
 };
 
 /** Finds the Region of a published host or address. The third octet of its loopback address is the Region's number. */
-const regionsByHost =
+const createRegionLookup =
   ({ regions }: Pick<World, 'regions'>, servers: Pick<DatastoreServers, 'names'>) =>
   (host: string): string | undefined => {
     const [, , number] = (servers.names().get(host) ?? host).split('.');
     return regions[Number(number) - 1];
   };
 
-const recordIn = async (world: World, { record, epochRecord }: Scene): Promise<Observation['record']> => {
+const resolveDnsRecords = async (world: World, { record, epochRecord }: DrillScene): Promise<Observation['record']> => {
   const resolver = new Resolver({ timeout: 1000, tries: 2 });
   resolver.setServers([`${world.dns.host}:${world.dnsPort}`]);
   // A missing name is a valid result, which a check reports.
@@ -117,17 +117,17 @@ interface Lookup {
   readonly now: () => number;
 }
 
-const storedAt = async ({ host, servers, ...wanted }: Lookup): Promise<ReadonlyMap<string, Stored>> => {
+const readKeysAt = async ({ host, servers, ...query }: Lookup): Promise<ReadonlyMap<string, StoredKey>> => {
   if (host === undefined) return new Map();
   const { port, clientOptions, clusterMode } = servers;
-  const cache = clientAt(
+  const cache = createDrillClient(
     { host, port, clusterMode, ...clientOptions },
-    { ...inBulk, redis: { commandTimeout: 30_000 } },
+    { ...bulkSettings, redis: { commandTimeout: 30_000 } },
   );
   try {
-    return await storedIn(cache, wanted);
+    return await readStoredKeys(cache, query);
   } catch (cause) {
-    throw unanswered(cause);
+    throw redisFailureError(cause);
   } finally {
     cache.disconnect();
   }

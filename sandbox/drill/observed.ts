@@ -1,33 +1,33 @@
-import { workflowOf } from '../../functions/contract/deployment.ts';
+import { getWorkflowName } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { shortLine } from '../../functions/contract/plain-line.ts';
 import type { Publication, TimelineEvent } from '../../report/contract.ts';
-import { isoOf } from '../../report/format.ts';
-import type { Observed, ObservedClient } from '../../report/source.ts';
+import { toIsoString } from '../../report/format.ts';
+import type { DrillObservations, ObservedClient } from '../../report/source.ts';
 import type { Entry } from '../history.ts';
 import { RECENT_MS } from './checks/clients.ts';
-import type { Verdict } from './checks.ts';
+import type { DrillCheckResult } from './checks.ts';
 import type { Observation, Write } from './observation.ts';
 import type { DrillKind } from './scene.ts';
-import { delaysOf } from './settings.ts';
+import { listDrillDelays } from './settings.ts';
 
 /** Builds the parts of a report that do not come from AWS: the drill's faults, clients and checks. Pure. */
-export const observedIn = (
+export const buildDrillObservations = (
   observation: Observation,
-  { verdicts, arranged }: { readonly verdicts: readonly Verdict[]; readonly arranged: readonly string[] },
-): Observed => ({
-  origin: originOf(observation),
-  happenings: happeningsIn(observation),
-  clients: clientsIn(observation),
-  heartbeats: heartbeatsIn(observation),
-  record: recordIn(observation),
+  { verdicts, arranged }: { readonly verdicts: readonly DrillCheckResult[]; readonly arranged: readonly string[] },
+): DrillObservations => ({
+  origin: getOrigin(observation),
+  happenings: buildTimelineEvents(observation),
+  clients: summariseClients(observation),
+  heartbeats: listHeartbeatAges(observation),
+  record: findDnsChange(observation),
   checks: verdicts.map(({ title, held, violations }) => ({
     what: title,
     passed: held,
-    details: violations.map((text) => shortLine(text, longestDetail)),
+    details: violations.map((text) => shortLine(text, maxDetailLength)),
   })),
   simulated: [
-    ...delaysOf(observation).map(
+    ...listDrillDelays(observation).map(
       ({ what, ms, usualMs }) => `${ms / 1000} s ${what}. The sandbox default is ${usualMs / 1000} s.`,
     ),
     ...arranged,
@@ -35,14 +35,14 @@ export const observedIn = (
 });
 
 /** The maximum length of a detail. An error with its stack trace can be a page long. */
-const longestDetail = 300;
+const maxDetailLength = 300;
 
-const originOf = ({ scene, milestones, entries }: Observation): Observed['origin'] => {
-  const day = entries.find(
+const getOrigin = ({ scene, milestones, entries }: Observation): DrillObservations['origin'] => {
+  const gameDayStart = entries.find(
     ({ kind, name, detail }) =>
-      kind === 'execution' && name === 'RUNNING' && workflowOf(String(detail?.stateMachine)) === names.gameDay,
+      kind === 'execution' && name === 'RUNNING' && getWorkflowName(String(detail?.stateMachine)) === names.gameDay,
   );
-  const at = (scene.kind === 'game-day' ? day?.at : milestones.began) ?? entries[0]?.at ?? 0;
+  const at = (scene.kind === 'game-day' ? gameDayStart?.at : milestones.began) ?? entries[0]?.at ?? 0;
   return { at, what: origins[scene.kind](scene.home) };
 };
 
@@ -52,22 +52,22 @@ const origins: Readonly<Record<DrillKind, (home: string) => string>> = {
   'game-day': () => 'the start of the game day',
 };
 
-const happeningsIn = (observation: Observation): readonly TimelineEvent[] => {
+const buildTimelineEvents = (observation: Observation): readonly TimelineEvent[] => {
   const { scene, milestones, entries } = observation;
   const { began, healed, promotionWritable, promotionVisible, flagSeen, recordInSync, demoted } = milestones;
-  const origin = originOf(observation).at;
+  const origin = getOrigin(observation).at;
   return [
-    ...(scene.kind === 'loss' ? lasting(began, healed, `${scene.home} is cut off`) : []),
-    ...(scene.losesRoute53 ? lasting(began, healed, "Route 53's control plane is down") : []),
-    ...change(promotionWritable, `${scene.standby} accepts writes`),
-    ...change(promotionVisible, `ElastiCache reports ${scene.standby} as the primary`),
-    ...change(flagSeen, `Route 53 detects the takeover flag: ${scene.takeoverName} points to ${scene.standby}`),
-    ...change(recordInSync, `${scene.record} points to ${scene.standby}`),
-    ...change(demoted, `${scene.home} replicates from the new primary`),
+    ...(scene.kind === 'loss' ? outageEvent(began, healed, `${scene.home} is cut off`) : []),
+    ...(scene.losesRoute53 ? outageEvent(began, healed, "Route 53's control plane is down") : []),
+    ...changeEvent(promotionWritable, `${scene.standby} accepts writes`),
+    ...changeEvent(promotionVisible, `ElastiCache reports ${scene.standby} as the primary`),
+    ...changeEvent(flagSeen, `Route 53 detects the takeover flag: ${scene.takeoverName} points to ${scene.standby}`),
+    ...changeEvent(recordInSync, `${scene.record} points to ${scene.standby}`),
+    ...changeEvent(demoted, `${scene.home} replicates from the new primary`),
     ...entries
       .filter(({ kind, at }) => kind === 'page' && at >= origin)
       .map(({ at, region, detail }) => ({
-        at: isoOf(at),
+        at: toIsoString(at),
         what: `${region} sends a page`,
         detail: String(detail?.subject),
         kind: 'people' as const,
@@ -75,26 +75,34 @@ const happeningsIn = (observation: Observation): readonly TimelineEvent[] => {
   ];
 };
 
-const lasting = (from: number | undefined, to: number | undefined, what: string): readonly TimelineEvent[] =>
-  from === undefined ? [] : [{ at: isoOf(from), ...(to !== undefined && { until: isoOf(to) }), what, kind: 'trouble' }];
+const outageEvent = (from: number | undefined, to: number | undefined, what: string): readonly TimelineEvent[] =>
+  from === undefined
+    ? []
+    : [{ at: toIsoString(from), ...(to !== undefined && { until: toIsoString(to) }), what, kind: 'trouble' }];
 
-const change = (at: number | undefined, what: string): readonly TimelineEvent[] =>
-  at === undefined ? [] : [{ at: isoOf(at), what, kind: 'change' }];
+const changeEvent = (at: number | undefined, what: string): readonly TimelineEvent[] =>
+  at === undefined ? [] : [{ at: toIsoString(at), what, kind: 'change' }];
 
-const clientsIn = ({ scene, clients, stored, byDefault, clientsStoppedAt }: Observation): readonly ObservedClient[] => [
+const summariseClients = ({
+  scene,
+  clients,
+  stored,
+  defaultClient,
+  clientsStoppedAt,
+}: Observation): readonly ObservedClient[] => [
   ...clients.map(({ name, writes }) => ({
     name: `${name} client`,
     isSetUp: true,
     acknowledged: writes.length,
     lost: writes.filter(({ key, value }) => stored.get(key)?.value !== value).length,
     writes: writes.flatMap(({ at, region }) => (region === undefined ? [] : [{ at, region }])),
-    waits: [...waitsIn(writes), ...lastWaitIn(writes, clientsStoppedAt)],
+    waits: [...findWaits(writes), ...findOpenWait(writes, clientsStoppedAt)],
   })),
   {
     name: `client with default settings${scene.proxy ? ', through the proxy' : ''}`,
     isSetUp: scene.proxy === true,
-    acknowledged: byDefault.length,
-    lost: byDefault.filter(({ key }) => !stored.has(key)).length,
+    acknowledged: defaultClient.length,
+    lost: defaultClient.filter(({ key }) => !stored.has(key)).length,
     writes: [],
     waits: [],
   },
@@ -104,14 +112,14 @@ const clientsIn = ({ scene, clients, stored, byDefault, clientsStoppedAt }: Obse
  * A client's wait lasts from the last write that one Region acknowledged to the first write that another Region
  * acknowledged.
  */
-const waitsIn = (writes: readonly Write[]): ObservedClient['waits'] =>
+const findWaits = (writes: readonly Write[]): ObservedClient['waits'] =>
   writes.flatMap(({ at, region }, index) => {
     const before = writes[index - 1];
     return before && before.region !== region ? [{ from: before.at, to: at }] : [];
   });
 
 /** A client that never recovered is still waiting. */
-const lastWaitIn = (writes: readonly Write[], stoppedAt: number): ObservedClient['waits'] => {
+const findOpenWait = (writes: readonly Write[], stoppedAt: number): ObservedClient['waits'] => {
   const last = writes.at(-1);
   return last && writes.every(({ region }) => region === last.region) && stoppedAt - last.at > RECENT_MS
     ? [{ from: last.at }]
@@ -119,7 +127,7 @@ const lastWaitIn = (writes: readonly Write[], stoppedAt: number): ObservedClient
 };
 
 /** Returns the age of the latest heartbeat at each `Probe` check while the standby was a secondary. */
-const heartbeatsIn = ({ entries, scene }: Observation): Observed['heartbeats'] =>
+const listHeartbeatAges = ({ entries, scene }: Observation): DrillObservations['heartbeats'] =>
   entries.flatMap(({ name, region, detail }) => {
     const { item, role, lookedAt, lastDelayMs, shards } = Object(detail?.after);
     if (name !== 'dynamodb:PutItem' || region !== scene.standby || item !== 'probe' || role !== 'SECONDARY') return [];
@@ -129,24 +137,27 @@ const heartbeatsIn = ({ entries, scene }: Observation): Observed['heartbeats'] =
   });
 
 /** Returns the latest change to the clients' DNS record. */
-const recordIn = ({ entries, scene, milestones }: Observation): Publication | undefined => {
+const findDnsChange = ({ entries, scene, milestones }: Observation): Publication | undefined => {
   const { promotionCalled = Number.POSITIVE_INFINITY } = milestones;
   const changes = entries.filter(
     ({ at, kind, name }) => kind === 'effect' && at >= promotionCalled && name === 'route53:ChangeResourceRecordSets',
   );
   const [first, last] = [changes[0], changes.at(-1)];
   if (!first || !last) return undefined;
-  const [before, after] = [targetIn(first, 'before', scene.record), targetIn(last, 'changes', scene.record)];
+  const [before, after] = [
+    findCnameTarget(first, 'before', scene.record),
+    findCnameTarget(last, 'changes', scene.record),
+  ];
   return {
     what: scene.record,
     where: 'Route 53',
-    at: isoOf(last.at),
+    at: toIsoString(last.at),
     ...(before !== undefined && { before: { endpoint: before } }),
     ...(after !== undefined && { after: { endpoint: after } }),
   };
 };
 
-const targetIn = ({ detail }: Entry, member: 'before' | 'changes', record: string): string | undefined => {
+const findCnameTarget = ({ detail }: Entry, member: 'before' | 'changes', record: string): string | undefined => {
   const sets: unknown[] = Object.values(Object(detail?.[member]));
   const found = sets.map(Object).findLast(({ name, type }) => type === 'CNAME' && String(name).startsWith(record));
   return found && String(Object.values(Object(found.values))[0]);

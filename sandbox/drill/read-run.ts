@@ -6,8 +6,8 @@ import type { Observation } from './observation.ts';
 
 /** Reads the drill's run through the SDK, the same way as a run in AWS. Undefined if no run was started. */
 export const readRun = async (world: World, { entries, scene }: Observation): Promise<Source | undefined> => {
-  const last = scene.kind === 'game-day' ? 'JudgeGameDay' : 'VerifyCutover';
-  const run = entries.find(({ kind, name }) => kind === 'state' && name === last)?.detail?.execution;
+  const finalState = scene.kind === 'game-day' ? 'JudgeGameDay' : 'VerifyCutover';
+  const run = entries.find(({ kind, name }) => kind === 'state' && name === finalState)?.detail?.execution;
   const subject = {
     connect: world.client,
     deployment: world.config,

@@ -2,13 +2,20 @@ import * as z from 'zod';
 import { drillProgram } from '../../cli/programs.ts';
 import { shellWord } from '../../cli/text.ts';
 import { Report } from '../../report/contract.ts';
-import type { ConfigFlags } from '../commands/played-config.ts';
-import { ApplicationReport, figuresOf } from './application/observed.ts';
-import { toldIn } from './checks/clients.ts';
-import type { Verdict } from './checks.ts';
-import { lateWrites, lostWrites, outageOf, proxyClientBackAt, readOutageMs, survivors } from './measure.ts';
+import type { ConfigFlags } from '../commands/simulated-config.ts';
+import { ApplicationReport, summariseApplication } from './application/observed.ts';
+import { getFailoverOutput } from './checks/clients.ts';
+import type { DrillCheckResult } from './checks.ts';
+import {
+  lateWrites,
+  lostWrites,
+  measureClientOutage,
+  proxyClientBackAt,
+  readOutageMs,
+  survivingWrites,
+} from './measure.ts';
 import type { Observation } from './observation.ts';
-import { delaysOf } from './settings.ts';
+import { listDrillDelays } from './settings.ts';
 
 const Milliseconds = z.number();
 
@@ -88,7 +95,7 @@ export const DrillReport = z.strictObject({
 export type DrillReport = z.infer<typeof DrillReport>;
 
 /** Details of the run that are not part of the observation. */
-interface Circumstances extends ConfigFlags {
+interface RunMetadata extends ConfigFlags {
   readonly startedAt: number;
   readonly setUpMs: number;
   readonly endedAt: number;
@@ -102,63 +109,63 @@ interface Circumstances extends ConfigFlags {
 }
 
 /** Builds the drill report. Pure. */
-export const reportOf = (
+export const buildDrillReport = (
   observation: Observation,
-  verdicts: readonly Verdict[],
-  circumstances: Circumstances,
+  results: readonly DrillCheckResult[],
+  metadata: RunMetadata,
 ): DrillReport => {
-  const { startedAt, setUpMs, endedAt, seed, versions, arranged, peakMemoryMb } = circumstances;
+  const { startedAt, setUpMs, endedAt, seed, versions, arranged, peakMemoryMb } = metadata;
   const { scene, clients } = observation;
   return {
     version: 1,
-    held: verdicts.every(({ held }) => held),
+    held: results.every(({ held }) => held),
     startedAt: new Date(startedAt).toISOString(),
     durationMs: endedAt - startedAt,
     setUpMs,
     seed,
-    command: commandOf(scene, circumstances),
+    command: formatCommand(scene, metadata),
     versions,
     scene: {
       datastore: scene.datastore,
       lost: scene.home,
       tookOver: scene.standby,
-      clientsIn: scene.clientsAt,
+      clientsIn: scene.clientRegion,
       dnsName: scene.takeoverName ?? scene.record,
       ...(scene.clusterMode && { clusterMode: true }),
       route53Lost: scene.losesRoute53 ?? false,
       persistenceSeconds: scene.persistenceSeconds,
     },
-    simulated: [...delaysOf(observation)],
+    simulated: [...listDrillDelays(observation)],
     arranged: [...arranged],
-    timeline: timelineOf(observation),
+    timeline: buildTimeline(observation),
     clients: clients.map((client) => {
-      const { client: name, acknowledged, errors, outageMs = null } = outageOf(client, scene);
+      const { client: name, acknowledged, errors, outageMs = null } = measureClientOutage(client, scene);
       return { client: name, acknowledged, errors, outageMs };
     }),
     writes: {
       acknowledged: clients.reduce((sum, { writes }) => sum + writes.length, 0),
       lost: lostWrites(observation).length,
-      lossBoundMs: toldIn(observation).rpoBoundMs ?? null,
+      lossBoundMs: getFailoverOutput(observation).rpoBoundMs ?? null,
       acknowledgedByOldPrimaryAfterSwitch: lateWrites(observation).length,
-      timesToLiveCompared: survivors(observation).length,
+      timesToLiveCompared: survivingWrites(observation).length,
     },
     defaultClient: {
-      acknowledged: observation.byDefault.length,
-      lost: observation.byDefault.filter(({ key }) => !observation.stored.has(key)).length,
+      acknowledged: observation.defaultClient.length,
+      lost: observation.defaultClient.filter(({ key }) => !observation.stored.has(key)).length,
     },
-    ...(scene.proxy && { proxy: proxyOf(observation) }),
-    ...(observation.application && { application: figuresOf(observation.application) }),
-    checks: verdicts.map((verdict) => ({ ...verdict, violations: [...verdict.violations] })),
+    ...(scene.proxy && { proxy: summariseProxy(observation) }),
+    ...(observation.application && { application: summariseApplication(observation.application) }),
+    checks: results.map((result) => ({ ...result, violations: [...result.violations] })),
     peakMemoryMb,
   };
 };
 
-const proxyOf = (observation: Observation): DrillReport['proxy'] => ({
+const summariseProxy = (observation: Observation): DrillReport['proxy'] => ({
   staleReads: observation.scene.staleReads ?? false,
   readOutageMs: readOutageMs(observation) ?? null,
 });
 
-const commandOf = (scene: Observation['scene'], flags: Circumstances): string =>
+const formatCommand = (scene: Observation['scene'], flags: RunMetadata): string =>
   [
     drillProgram,
     scene.kind !== 'loss' && `--${scene.kind}`,
@@ -195,21 +202,24 @@ const milestoneNames: Readonly<Record<keyof Observation['milestones'], string>> 
   healed: 'old primary healed',
   demoted: 'old primary copies the new one',
   followed: "old primary's parameter follows",
-  toldFollowing: 'people read that it follows',
+  rejoinNotified: 'people read that it follows',
 };
 
-const timelineOf = (observation: Observation): DrillReport['timeline'] => {
+const buildTimeline = (observation: Observation): DrillReport['timeline'] => {
   const { milestones, clients, scene } = observation;
   const { began } = milestones;
   if (began === undefined) return [];
   const labels = {
     ...milestoneNames,
-    ...(scene.kind !== 'loss' && { began: 'switchover requested', toldFollowing: 'people read that it moved' }),
-    ...(scene.outage && { began: 'writes paused', toldFollowing: milestoneNames.toldFollowing }),
+    ...(scene.kind !== 'loss' && { began: 'switchover requested', rejoinNotified: 'people read that it moved' }),
+    ...(scene.outage && { began: 'writes paused', rejoinNotified: milestoneNames.rejoinNotified }),
   };
   const events = [
     ...Object.entries(labels).map(([name, milestone]) => ({ milestone, at: Reflect.get(milestones, name) })),
-    ...clients.map((client) => ({ milestone: `${client.name} client back`, at: outageOf(client, scene).backAt })),
+    ...clients.map((client) => ({
+      milestone: `${client.name} client back`,
+      at: measureClientOutage(client, scene).backAt,
+    })),
     { milestone: 'proxy client back', at: scene.proxy && proxyClientBackAt(observation) },
   ];
   return events

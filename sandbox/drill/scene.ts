@@ -10,7 +10,7 @@ import { SandboxError } from '../world.ts';
 export type DrillKind = 'loss' | 'switchover' | 'game-day';
 
 /** The setup of a drill: its datastore and the role of each Region. */
-export interface Scene {
+export interface DrillScene {
   readonly datastore: string;
   readonly globalReplicationGroupId: string;
   /** The Region of the initial primary. */
@@ -21,7 +21,7 @@ export interface Scene {
   readonly heir: string;
   readonly members: readonly string[];
   /** The Region of the clients and their alarm. */
-  readonly clientsAt: string;
+  readonly clientRegion: string;
   readonly clientAlarm: string;
   readonly parameter: string;
   readonly record: string;
@@ -47,8 +47,8 @@ export interface Scene {
  * Selects the first datastore that is suitable for the drill. If none is, throws a `SandboxError` that lists what the
  * first datastore is missing.
  */
-export const sceneOf = (config: Config, kind: DrillKind = 'loss', outage?: true): Scene => {
-  const found = plannedDatastores(config).map((planned) => sceneOrLack(config, { planned, kind, outage }));
+export const selectDrillScene = (config: Config, kind: DrillKind = 'loss', outage?: true): DrillScene => {
+  const found = plannedDatastores(config).map((planned) => tryBuildScene(config, { planned, kind, outage }));
   const scene = found.find((each) => typeof each !== 'string');
   if (scene) return scene;
   throw new SandboxError(
@@ -58,16 +58,16 @@ export const sceneOf = (config: Config, kind: DrillKind = 'loss', outage?: true)
   );
 };
 
-const sceneOrLack = (
+const tryBuildScene = (
   config: Config,
   { planned, kind, outage }: { planned: PlannedDatastore; kind: DrillKind; outage: true | undefined },
-): Scene | string => {
+): DrillScene | string => {
   const { name, globalReplicationGroupId, primary, secondaries } = planned;
   const { preference = [], clientAlarms = [], dns = 'none', policy, gameDays, network } = config.datastores[name] ?? {};
   const home = primary.region;
   const standby = preference.find((region) => region !== home) ?? home;
   const alarm = clientAlarms.find(({ region }) => !config.regions.includes(region));
-  const lacks = [
+  const missing = [
     ...(policy?.automation === 'auto' ? [] : ["policy.automation 'auto'"]),
     ...(dns === 'none' ? ['a record under dns'] : []),
     ...(alarm ? [] : ['one of clientAlarms in a Region without members']),
@@ -75,8 +75,8 @@ const sceneOrLack = (
     ...(outage && gameDays?.outageLimit === undefined ? ['gameDays.outageLimit'] : []),
     ...(outage && !network?.[standby]?.reachesOthers ? [`reachesOthers in ${standby}`] : []),
   ];
-  if (lacks.length > 0 || !policy || !alarm || dns === 'none')
-    return `datastores.${name}: the drill needs ${lacks.join(', and ')}`;
+  if (missing.length > 0 || !policy || !alarm || dns === 'none')
+    return `datastores.${name}: the drill needs ${missing.join(', and ')}`;
   return {
     datastore: name,
     globalReplicationGroupId,
@@ -84,7 +84,7 @@ const sceneOrLack = (
     standby,
     heir: standby,
     members: [home, ...secondaries.map(({ region }) => region)],
-    clientsAt: alarm.region,
+    clientRegion: alarm.region,
     clientAlarm: alarm.name,
     parameter: names.endpointParameter(name),
     record: dns.record,

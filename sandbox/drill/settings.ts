@@ -1,7 +1,7 @@
 import { cloudwatchDelays } from '../aws/services/cloudwatch.ts';
-import { usualEcsDelays } from '../aws/services/ecs/model.ts';
-import { usualDelays } from '../aws/services/elasticache.ts';
-import { usualRoute53Delays } from '../world/options.ts';
+import { defaultEcsDelays } from '../aws/services/ecs/model.ts';
+import { defaultCacheDelays } from '../aws/services/elasticache.ts';
+import { defaultRoute53Delays } from '../world/options.ts';
 import type { WorldDelays } from '../world.ts';
 
 /**
@@ -34,27 +34,27 @@ const simulatedDelays: readonly Delay[] = [
   {
     what: 'from the promotion call until the new primary accepts writes',
     ms: elasticache.promotionWritable,
-    usualMs: usualDelays.promotionWritable,
+    usualMs: defaultCacheDelays.promotionWritable,
   },
   {
     what: 'from the promotion call until ElastiCache reports the new roles',
     ms: elasticache.promotionVisible,
-    usualMs: usualDelays.promotionVisible,
+    usualMs: defaultCacheDelays.promotionVisible,
   },
   {
     what: 'from the role change until the Global Datastore is available again',
     ms: elasticache.promotionSettled,
-    usualMs: usualDelays.promotionSettled,
+    usualMs: defaultCacheDelays.promotionSettled,
   },
   {
     what: "from the old primary's recovery until it replicates from the new primary",
     ms: elasticache.resync,
-    usualMs: usualDelays.resync,
+    usualMs: defaultCacheDelays.resync,
   },
   {
     what: 'for a Global Datastore change to become visible in another Region',
     ms: elasticache.viewConvergence,
-    usualMs: usualDelays.viewConvergence,
+    usualMs: defaultCacheDelays.viewConvergence,
   },
   {
     what: 'for a new metric value to become visible to alarms',
@@ -64,27 +64,27 @@ const simulatedDelays: readonly Delay[] = [
   {
     what: 'for a DNS record change to reach resolvers',
     ms: route53.insync,
-    usualMs: usualRoute53Delays.insync,
+    usualMs: defaultRoute53Delays.insync,
   },
   {
     what: 'from raising the takeover flag until DNS fails over',
     ms: route53.healthCheck,
-    usualMs: usualRoute53Delays.healthCheck,
+    usualMs: defaultRoute53Delays.healthCheck,
   },
 ];
 
 /** The ECS delays, for a drill with an application. A rollout in AWS takes minutes. */
 export const rolloutDelays: readonly Delay[] = [
-  { what: 'from the ECS call until the new task is running', ms: ecs.provision, usualMs: usualEcsDelays.provision },
+  { what: 'from the ECS call until the new task is running', ms: ecs.provision, usualMs: defaultEcsDelays.provision },
   {
     what: 'from then until ECS has stopped the old task',
     ms: ecs.healthCheck + ecs.drain,
-    usualMs: usualEcsDelays.healthCheck + usualEcsDelays.drain,
+    usualMs: defaultEcsDelays.healthCheck + defaultEcsDelays.drain,
   },
 ];
 
 /** Returns the delays that apply to a drill, depending on whether it has an application. */
-export const delaysOf = ({ application }: { readonly application?: unknown }): readonly Delay[] => [
+export const listDrillDelays = ({ application }: { readonly application?: unknown }): readonly Delay[] => [
   ...simulatedDelays,
   ...(application ? rolloutDelays : []),
 ];

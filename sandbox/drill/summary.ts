@@ -1,5 +1,5 @@
 import { hang, type Line } from '../../cli/text.ts';
-import { counted, lengthOf, numberOf } from '../../report/format.ts';
+import { counted, formatElapsed, formatNumber } from '../../report/format.ts';
 import { applicationLines } from './application/observed.ts';
 import type { DrillReport } from './report.ts';
 
@@ -20,13 +20,13 @@ export const checkLines = (
     : [['  FAILED  ', hang, what], ...details.map((detail) => `            ${detail}`)];
 
 /** Formats the report for the terminal. Pure. */
-export const summaryOf = (report: DrillReport): readonly Line[] => {
+export const formatDrillSummary = (report: DrillReport): readonly Line[] => {
   const { timeline, checks, simulated, arranged, durationMs, setUpMs, peakMemoryMb, command } = report;
-  const sentences = sentencesOf(report);
+  const labels = getMilestoneLabels(report);
   return [
     '',
-    headlineOf(report),
-    ...timeline.map(({ milestone, afterBlackoutMs }) => timedLine(afterBlackoutMs, sentences[milestone] ?? milestone)),
+    formatHeadline(report),
+    ...timeline.map(({ milestone, afterBlackoutMs }) => timedLine(afterBlackoutMs, labels[milestone] ?? milestone)),
     '',
     ...clientLines(report),
     '',
@@ -37,25 +37,25 @@ export const summaryOf = (report: DrillReport): readonly Line[] => {
     ...arranged,
     '',
     `${checks.filter(({ held }) => held).length} of ${checks.length} checks passed.`,
-    `The drill took ${lengthOf(durationMs)}, including ${lengthOf(setUpMs)} of setup. Peak memory usage was ${peakMemoryMb} MB.`,
+    `The drill took ${formatElapsed(durationMs)}, including ${formatElapsed(setUpMs)} of setup. Peak memory usage was ${peakMemoryMb} MB.`,
     `To repeat it: ${command}`,
   ];
 };
 
 const isPlanned = ({ command }: DrillReport): boolean => /--(game-day|switchover)\b/.test(command);
 
-const headlineOf = (report: DrillReport): string => {
+const formatHeadline = (report: DrillReport): string => {
   const { lost, tookOver, route53Lost } = report.scene;
   const isDone = report.timeline.some(({ milestone }) => milestone === 'promotion visible');
   if (!isPlanned(report))
     return `${lost} ${route53Lost ? "and Route 53's control plane were" : 'was'} lost. ${isDone ? tookOver : 'No Region'} took over.`;
   if (!isDone) return `The primary did not move from ${lost}.`;
-  const isHome = report.checks.some(({ check, held }) => check === 'game-day-passed' && held);
-  return `The primary moved from ${lost} to ${tookOver}${isHome ? ' and back again' : ''}.`;
+  const hasFailedBack = report.checks.some(({ check, held }) => check === 'game-day-passed' && held);
+  return `The primary moved from ${lost} to ${tookOver}${hasFailedBack ? ' and back again' : ''}.`;
 };
 
 /** Maps the machine-readable milestone names in drill-report.json to display text. */
-const sentencesOf = ({
+const getMilestoneLabels = ({
   scene: { lost, tookOver, dnsName },
   clients,
 }: DrillReport): Readonly<Record<string, string>> => ({
@@ -88,14 +88,14 @@ const clientLines = (report: DrillReport): readonly string[] => {
   const estimate =
     writes.lossBoundMs === null
       ? 'could not estimate the loss'
-      : `estimated that about ${lengthOf(writes.lossBoundMs)} of writes were lost`;
+      : `estimated that about ${formatElapsed(writes.lossBoundMs)} of writes were lost`;
   return [
     ...clients.map(({ client, outageMs, errors }) =>
       outageMs === null
         ? `The ${client} client never wrote to the new primary.`
-        : `The ${client} client could not write for ${lengthOf(outageMs)} and got ${counted(errors, 'error')}.`,
+        : `The ${client} client could not write for ${formatElapsed(outageMs)} and got ${counted(errors, 'error')}.`,
     ),
-    `These clients lost ${numberOf(writes.lost)} of ${counted(writes.acknowledged, 'acknowledged write')}.${isPlanned(report) ? '' : ` The run ${estimate}.`}`,
+    `These clients lost ${formatNumber(writes.lost)} of ${counted(writes.acknowledged, 'acknowledged write')}.${isPlanned(report) ? '' : ` The run ${estimate}.`}`,
     defaultClientLine(report),
     ...readLines(report),
     ...applicationLines(report.application),
@@ -106,7 +106,7 @@ const readLines = (report: DrillReport): readonly string[] => {
   if (!report.proxy) return [];
   const { staleReads, readOutageMs } = report.proxy;
   if (readOutageMs === null) return ['The client behind the proxy could never read.'];
-  const result = `The client behind the proxy could not read for ${lengthOf(readOutageMs)}`;
+  const result = `The client behind the proxy could not read for ${formatElapsed(readOutageMs)}`;
   if (staleReads) return [`${result}, with PROXY_STALE_READS.`];
   return [
     isPlanned(report) ? `${result}.` : `${result}. To serve reads from a replica during an outage, add --stale-reads.`,
@@ -114,8 +114,8 @@ const readLines = (report: DrillReport): readonly string[] => {
 };
 
 const defaultClientLine = ({ defaultClient: { lost, acknowledged }, checks, scene }: DrillReport): string => {
-  const result = `A client with default settings lost ${numberOf(lost)} of ${numberOf(acknowledged)} acknowledged writes`;
+  const result = `A client with default settings lost ${formatNumber(lost)} of ${formatNumber(acknowledged)} acknowledged writes`;
   if (checks.some(({ check }) => check === 'proxy-followed')) return `${result}, through the proxy.`;
-  const remedy = scene.clusterMode ? 'A wrapper prevents this: see' : 'The proxy prevents this: add --proxy, or see';
-  return lost === 0 ? `${result}.` : `${result}. ${remedy} docs/clients.md.`;
+  const advice = scene.clusterMode ? 'A wrapper prevents this: see' : 'The proxy prevents this: add --proxy, or see';
+  return lost === 0 ? `${result}.` : `${result}. ${advice} docs/clients.md.`;
 };

@@ -1,28 +1,28 @@
 import type { Entry } from '../history.ts';
-import { raisesFlag, seesFlag } from './milestones.ts';
-import type { Scene } from './scene.ts';
+import { detectsFlag, raisesFlag } from './milestones.ts';
+import type { DrillScene } from './scene.ts';
 
 /**
  * Creates a function that formats each entry as it arrives. A step that a run repeats, such as `CheckPromotion`, is
  * only printed once.
  */
-export const narrator = (scene: Scene): ((entry: Entry) => string | undefined) => {
-  const told = new Set<string>();
+export const createEntryFormatter = (scene: DrillScene): ((entry: Entry) => string | undefined) => {
+  const printed = new Set<string>();
   return (entry) => {
-    const line = lineOf(entry, scene);
+    const line = formatDrillEntry(entry, scene);
     if (line === undefined || entry.kind !== 'state') return line;
     const step = `${entry.detail?.execution} ${line}`;
-    if (told.has(step)) return undefined;
-    told.add(step);
+    if (printed.has(step)) return undefined;
+    printed.add(step);
     return line;
   };
 };
 
 /** Returns the line that a drill prints for an entry. Undefined for most entries. Pure. */
-export const lineOf = (entry: Entry, scene: Scene): string | undefined => {
+export const formatDrillEntry = (entry: Entry, scene: DrillScene): string | undefined => {
   const { kind, region = '', name, detail = {} } = entry;
   if (raisesFlag(entry, scene)) return `${region}  the run raises the takeover flag for ${scene.takeoverName}`;
-  if (seesFlag(entry, scene))
+  if (detectsFlag(entry, scene))
     return `Route 53 detects the takeover flag: ${scene.takeoverName} points to ${scene.standby}`;
   switch (kind) {
     case 'fault':
@@ -33,7 +33,7 @@ export const lineOf = (entry: Entry, scene: Scene): string | undefined => {
     case 'execution':
       return name === 'RUNNING'
         ? `${region}  a run starts: ${detail.execution}`
-        : `${region}  the run ${outcomeOf(entry)}`;
+        : `${region}  the run ${describeOutcome(entry)}`;
     case 'state':
       return detail.at === 'entered' && detail.type === 'Task' ? `${region}    ${name}` : undefined;
     case 'page':
@@ -55,7 +55,7 @@ const faultLine = ({ name, detail }: Entry): string | undefined => {
   return name === 'heal' ? `${detail?.region}  is BACK` : undefined;
 };
 
-const effectLine = ({ region, name, detail = {} }: Entry, scene: Scene): string | undefined => {
+const effectLine = ({ region, name, detail = {} }: Entry, scene: DrillScene): string | undefined => {
   switch (name) {
     case 'elasticache:promotion-accepted':
       return `${region}  ElastiCache accepts the promotion of ${detail.target}`;
@@ -94,24 +94,24 @@ export const ecsLine = ({
 };
 
 const recordLine = (value: unknown): string => {
-  const { primaryRegion, epoch } = parsed(value);
+  const { primaryRegion, epoch } = parseFields(value);
   return `${primaryRegion} (epoch ${epoch?.counter})`;
 };
 
-const outcomeOf = ({ name, detail }: Entry): string => {
+const describeOutcome = ({ name, detail }: Entry): string => {
   if (name !== 'SUCCEEDED') return `ends as ${name}`;
-  const { outcome, reason } = parsed(detail?.output);
+  const { outcome, reason } = parseFields(detail?.output);
   return outcome === undefined ? 'ends' : `ends as ${outcome}: ${reason}`;
 };
 
-interface Parsed {
+interface ParsedFields {
   readonly primaryRegion?: string;
   readonly epoch?: { readonly counter: number; readonly region: string };
   readonly outcome?: string;
   readonly reason?: string;
 }
 
-const parsed = (text: unknown): Parsed => {
+const parseFields = (text: unknown): ParsedFields => {
   try {
     return JSON.parse(String(text));
   } catch {

@@ -1,18 +1,24 @@
 import type { Principal, ServiceId } from '../aws/service.ts';
-import type { Access, Authorize, Verdict } from '../iam.ts';
+import type { Access, AuthorizationResult, Authorize } from '../iam.ts';
 import { backups } from './actions/backups.ts';
 import { containers } from './actions/containers.ts';
-import { type Row, viaService } from './actions/row.ts';
+import { type PermissionRow, viaService } from './actions/row.ts';
 import { runtime } from './actions/runtime.ts';
 import { serverless } from './actions/serverless.ts';
 import { stores } from './actions/stores.ts';
 import type { Conditions } from './conditions.ts';
 
 /** The permissions table, keyed by service and operation. An operation without a row is denied. */
-const rows: Readonly<Record<string, Row>> = { ...stores, ...backups, ...serverless, ...containers, ...runtime };
+const rows: Readonly<Record<string, PermissionRow>> = {
+  ...stores,
+  ...backups,
+  ...serverless,
+  ...containers,
+  ...runtime,
+};
 
 /** The details of a call that the table needs. */
-export interface Site {
+export interface IamCallContext {
   readonly service: ServiceId;
   readonly operation: string;
   readonly region: string;
@@ -23,45 +29,52 @@ export interface Site {
 }
 
 /** Lists all the permissions that a call requires. Undefined if the table has no row for the operation. */
-export const accessOf = (site: Site, input: unknown): readonly Access[] | undefined => {
-  const needs = rows[`${site.service}:${site.operation}`]?.(Object(input), site);
+export const listRequiredAccess = (call: IamCallContext, input: unknown): readonly Access[] | undefined => {
+  const needs = rows[`${call.service}:${call.operation}`]?.(Object(input), call);
   if (!needs) return undefined;
   const resources = needs.filter((need) => typeof need === 'string');
-  const own: readonly Access[] = resources.length > 0 ? [{ action: actionOf(site), resources }] : [];
+  const defaultAccess: readonly Access[] = resources.length > 0 ? [{ action: getDefaultAction(call), resources }] : [];
   const others = needs.filter((need) => typeof need !== 'string');
-  return [...own, ...others].map((need) => ({ ...need, conditions: { ...common(site), ...need.conditions } }));
+  return [...defaultAccess, ...others].map((need) => ({
+    ...need,
+    conditions: { ...commonConditions(call), ...need.conditions },
+  }));
 };
 
 /** Returns the IAM action that has the same name as the operation. */
-const actionOf = ({ service, operation }: Site): string =>
+const getDefaultAction = ({ service, operation }: IamCallContext): string =>
   `${{ monitoring: 'cloudwatch', sns: 'SNS' }[String(service)] ?? service}:${operation}`;
 
 /** Authorises a call. Also returns a function that checks whether its first action is allowed on another resource. */
-export const judge = (authorize: Authorize, site: Site, input: unknown) => {
-  const accesses = accessOf(site, input);
-  const verdict = accesses ? verdictOf(authorize, site, accesses) : notInTable(site);
+export const authorizeCall = (authorize: Authorize, call: IamCallContext, input: unknown) => {
+  const accesses = listRequiredAccess(call, input);
+  const verdict = accesses ? authorizeAll(authorize, call, accesses) : authorizeUnlisted(call);
   const first = accesses?.[0];
   const allows = (resource: string, action = first?.action): boolean => {
     if (!first || !action) return true;
-    const conditions = { ...first.conditions, ...(action.startsWith('kms:') && viaService(site)) };
-    return authorize(site.principal, { action, resources: [resource], conditions }).allowed;
+    const conditions = { ...first.conditions, ...(action.startsWith('kms:') && viaService(call)) };
+    return authorize(call.principal, { action, resources: [resource], conditions }).allowed;
   };
   return { verdict, allows };
 };
 
-type Refusal = Extract<Verdict, { allowed: false }> & { readonly action: string };
+type Denial = Extract<AuthorizationResult, { allowed: false }> & { readonly action: string };
 
-const verdictOf = (authorize: Authorize, site: Site, accesses: readonly Access[]): { allowed: true } | Refusal => {
+const authorizeAll = (
+  authorize: Authorize,
+  call: IamCallContext,
+  accesses: readonly Access[],
+): { allowed: true } | Denial => {
   for (const access of accesses) {
-    const verdict = authorize(site.principal, access);
+    const verdict = authorize(call.principal, access);
     if (!verdict.allowed) return { ...verdict, action: access.action };
   }
   return { allowed: true };
 };
 
-const notInTable = (site: Site): { allowed: true } | Refusal => {
-  if (site.principal.kind === 'administrator') return { allowed: true };
-  const action = actionOf(site);
+const authorizeUnlisted = (call: IamCallContext): { allowed: true } | Denial => {
+  if (call.principal.kind === 'administrator') return { allowed: true };
+  const action = getDefaultAction(call);
   const reason = `because the sandbox's action table (sandbox/iam/actions) has no row for ${action}`;
   return { allowed: false, action, resource: '*', reason };
 };
@@ -70,7 +83,7 @@ const notInTable = (site: Site): { allowed: true } | Refusal => {
  * The condition keys that every request has. `aws:SecureTransport` is true even though the sandbox uses HTTP, because
  * real functions always use TLS.
  */
-const common = ({ region, account, principal }: Site): Conditions => ({
+const commonConditions = ({ region, account, principal }: IamCallContext): Conditions => ({
   'aws:RequestedRegion': region,
   'aws:SecureTransport': 'true',
   'aws:PrincipalAccount': account,

@@ -3,17 +3,17 @@ import { type Condition, matchesArn, matchesText, requestValue, withVariables } 
 /** Condition keys and their values in one request. An array makes a key multivalued. */
 export type Conditions = Readonly<Record<string, string | readonly string[]>>;
 
-type Compare = (value: string, wanted: string) => boolean;
+type Compare = (value: string, expected: string) => boolean;
 
-const folded: Compare = (value, wanted) => value.toLowerCase() === wanted.toLowerCase();
+const equalsIgnoreCase: Compare = (value, expected) => value.toLowerCase() === expected.toLowerCase();
 /** https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_elements_condition_operators.html */
 const positive: Readonly<Record<string, Compare>> = {
-  StringEquals: (value, wanted) => value === wanted,
-  StringEqualsIgnoreCase: folded,
-  StringLike: (value, wanted) => matchesText(wanted, value),
-  ArnEquals: (value, wanted) => matchesArn(wanted, value),
-  ArnLike: (value, wanted) => matchesArn(wanted, value),
-  Bool: folded,
+  StringEquals: (value, expected) => value === expected,
+  StringEqualsIgnoreCase: equalsIgnoreCase,
+  StringLike: (value, expected) => matchesText(expected, value),
+  ArnEquals: (value, expected) => matchesArn(expected, value),
+  ArnLike: (value, expected) => matchesArn(expected, value),
+  Bool: equalsIgnoreCase,
 };
 
 /** Each of these operators is the negation of the operator that it maps to. */
@@ -30,25 +30,25 @@ export const conditionsHold = (
   conditions: readonly Condition[],
   request: Conditions,
 ): boolean | { readonly unknown: string } => {
-  const verdicts = conditions.map((condition) => conditionHolds(condition, request));
-  return verdicts.find((verdict) => typeof verdict === 'object') ?? verdicts.every((verdict) => verdict === true);
+  const results = conditions.map((condition) => evaluateCondition(condition, request));
+  return results.find((result) => typeof result === 'object') ?? results.every((result) => result === true);
 };
 
-const conditionHolds = (condition: Condition, request: Conditions): boolean | { readonly unknown: string } => {
+const evaluateCondition = (condition: Condition, request: Conditions): boolean | { readonly unknown: string } => {
   const [, set, name = '', ifExists] =
     /^(?:(ForAllValues|ForAnyValue):)?(.+?)(IfExists)?$/.exec(condition.operator) ?? [];
   const found = requestValue(request, condition.key);
-  if (found === undefined && !isEvaluated(condition.key))
+  if (found === undefined && !isSupportedKey(condition.key))
     return { unknown: `the sandbox does not support the condition key ${condition.key}` };
   if (condition.operator === 'Null')
     return condition.values.some((v) => (v.toLowerCase() === 'true') === (found === undefined));
   const compare = positive[name] ?? positive[negative[name] ?? ''];
   if (!compare || name === 'Null')
     return { unknown: `the sandbox does not evaluate the condition operator ${condition.operator}` };
-  const wanted = condition.values.flatMap((value) => withVariables(value, request) ?? []);
-  const equals = (value: string) => wanted.some((pattern) => compare(value, pattern));
+  const expected = condition.values.flatMap((value) => withVariables(value, request) ?? []);
+  const equals = (value: string) => expected.some((pattern) => compare(value, pattern));
   const accepts = name in negative ? (value: string) => !equals(value) : equals;
-  if (found === undefined) return ifExists !== undefined || missingKeyHolds(set, name);
+  if (found === undefined) return ifExists !== undefined || passesWithMissingKey(set, name);
   const values = typeof found === 'string' ? [found] : found;
   if (set === 'ForAllValues') return values.every(accepts);
   if (set === 'ForAnyValue') return values.some(accepts);
@@ -60,14 +60,14 @@ const conditionHolds = (condition: Condition, request: Conditions): boolean | { 
  * Whether a condition is met when the key is missing from the request. This is only true for ForAllValues and negated
  * plain operators.
  */
-const missingKeyHolds = (set: string | undefined, name: string): boolean =>
+const passesWithMissingKey = (set: string | undefined, name: string): boolean =>
   set === 'ForAllValues' || (set === undefined && name in negative);
 
 /**
  * The condition keys that the sandbox sets whenever AWS would. A condition on any other key denies the request, because
  * it is unknown whether AWS would set that key.
  */
-const evaluated: ReadonlySet<string> = new Set(
+const supportedKeys: ReadonlySet<string> = new Set(
   [
     // https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_condition-keys.html
     'aws:RequestedRegion',
@@ -98,4 +98,4 @@ const evaluated: ReadonlySet<string> = new Set(
   ].map((key) => key.toLowerCase()),
 );
 
-const isEvaluated = (key: string): boolean => evaluated.has(key.toLowerCase());
+const isSupportedKey = (key: string): boolean => supportedKeys.has(key.toLowerCase());

@@ -1,11 +1,11 @@
 import type { Conditions } from './conditions.ts';
 
-const literally = (literal: string): string => literal.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+const escapeRegExp = (literal: string): string => literal.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 type Compile = (pattern: string) => RegExp;
 
 /** Caches compiled patterns, because the same few are used repeatedly. */
-const remembering = (compile: Compile): Compile => {
+const memoise = (compile: Compile): Compile => {
   const compiled = new Map<string, RegExp>();
   return (pattern) => {
     const known = compiled.get(pattern) ?? compile(pattern);
@@ -14,28 +14,28 @@ const remembering = (compile: Compile): Compile => {
   };
 };
 
-const wholeText = (pattern: string, flags: 's' | 'is'): RegExp => {
+const compileGlob = (pattern: string, flags: 's' | 'is'): RegExp => {
   const source = pattern.replace(/[*?]|[^*?]+/g, (part) =>
-    part === '*' ? '.*' : part === '?' ? '.' : literally(part),
+    part === '*' ? '.*' : part === '?' ? '.' : escapeRegExp(part),
   );
   return new RegExp(`^${source}$`, flags);
 };
-const text = remembering((pattern) => wholeText(pattern, 's'));
-const caseless = remembering((pattern) => wholeText(pattern, 'is'));
-const arn = remembering((pattern) => {
+const textPattern = memoise((pattern) => compileGlob(pattern, 's'));
+const caseInsensitivePattern = memoise((pattern) => compileGlob(pattern, 'is'));
+const arn = memoise((pattern) => {
   const source = pattern.replace(/[*?]|[^*?]+/g, (part, at: number) => {
     if (part === '?') return '[^:]';
-    if (part !== '*') return literally(part);
+    if (part !== '*') return escapeRegExp(part);
     return at + 1 === pattern.length || pattern[at + 1] === ':' ? '.*' : '[^:]*';
   });
   return new RegExp(`^${source}$`, 's');
 });
 
 /** `*` matches any text, and `?` matches any single character. */
-export const matchesText = (pattern: string, value: string): boolean => text(pattern).test(value);
+export const matchesText = (pattern: string, value: string): boolean => textPattern(pattern).test(value);
 
 /** Actions are case-insensitive. */
-export const matchesAction = (pattern: string, action: string): boolean => caseless(pattern).test(action);
+export const matchesAction = (pattern: string, action: string): boolean => caseInsensitivePattern(pattern).test(action);
 
 /**
  * Matches a `Resource` pattern. A wildcard inside an ARN segment does not match a colon, but a `*` at the end of a
@@ -75,8 +75,8 @@ export const withVariables = (pattern: string, conditions: Conditions): string |
 
 /** Condition keys are case-insensitive. */
 export const requestValue = (conditions: Conditions, key: string): string | readonly string[] | undefined => {
-  const wanted = key.toLowerCase();
-  return Object.entries(conditions).find(([name]) => name.toLowerCase() === wanted)?.[1];
+  const lowerKey = key.toLowerCase();
+  return Object.entries(conditions).find(([name]) => name.toLowerCase() === lowerKey)?.[1];
 };
 
 /** The patterns of `Action`, `Resource` or their `Not…` forms. */
@@ -107,50 +107,54 @@ export type PolicyDocument = readonly Statement[];
  * Parses a policy document from a CloudFormation template. If it violates the grammar, throws an error that includes
  * the location. https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_grammar.html
  */
-export const statementsOf = (document: unknown, place: string): PolicyDocument => {
-  const statements = record(document, place).Statement;
-  if (statements === undefined) throw new TypeError(`${place}: no Statement`);
+export const parsePolicyDocument = (document: unknown, location: string): PolicyDocument => {
+  const statements = expectObject(document, location).Statement;
+  if (statements === undefined) throw new TypeError(`${location}: no Statement`);
   return (Array.isArray(statements) ? statements : [statements]).map((statement, index) =>
-    statementOf(record(statement, `${place}, statement ${index + 1}`), `${place}, statement ${index + 1}`),
+    parseStatement(
+      expectObject(statement, `${location}, statement ${index + 1}`),
+      `${location}, statement ${index + 1}`,
+    ),
   );
 };
 
-const statementOf = (raw: Readonly<Record<string, unknown>>, place: string): Statement => {
+const parseStatement = (raw: Readonly<Record<string, unknown>>, location: string): Statement => {
   const effect = raw.Effect;
-  if (effect !== 'Allow' && effect !== 'Deny') throw new TypeError(`${place}: Effect must be Allow or Deny`);
+  if (effect !== 'Allow' && effect !== 'Deny') throw new TypeError(`${location}: Effect must be Allow or Deny`);
   return {
     sid: typeof raw.Sid === 'string' ? raw.Sid : undefined,
     effect,
-    actions: patternsOf(raw, 'Action', place),
+    actions: parsePatterns(raw, 'Action', location),
     // A trust policy has no resources: it applies to the role that it is attached to.
-    resources: raw.Principal === undefined ? patternsOf(raw, 'Resource', place) : { patterns: ['*'], negated: false },
-    conditions: conditionsOf(raw.Condition, place),
+    resources:
+      raw.Principal === undefined ? parsePatterns(raw, 'Resource', location) : { patterns: ['*'], negated: false },
+    conditions: parseConditions(raw.Condition, location),
   };
 };
 
-const patternsOf = (raw: Readonly<Record<string, unknown>>, name: string, place: string): Patterns => {
+const parsePatterns = (raw: Readonly<Record<string, unknown>>, name: string, location: string): Patterns => {
   const negated = raw[name] === undefined;
   const patterns = raw[negated ? `Not${name}` : name];
-  if (patterns === undefined) throw new TypeError(`${place}: neither ${name} nor Not${name}`);
-  return { negated, patterns: strings(patterns, `${place}, ${name}`) };
+  if (patterns === undefined) throw new TypeError(`${location}: neither ${name} nor Not${name}`);
+  return { negated, patterns: expectStrings(patterns, `${location}, ${name}`) };
 };
 
-const conditionsOf = (raw: unknown, place: string): Condition[] =>
-  Object.entries(raw === undefined ? {} : record(raw, `${place}, Condition`)).flatMap(([operator, block]) =>
-    Object.entries(record(block, `${place}, ${operator}`)).map(([key, values]) => ({
+const parseConditions = (raw: unknown, location: string): Condition[] =>
+  Object.entries(raw === undefined ? {} : expectObject(raw, `${location}, Condition`)).flatMap(([operator, block]) =>
+    Object.entries(expectObject(block, `${location}, ${operator}`)).map(([key, values]) => ({
       operator,
       key,
-      values: strings(values, `${place}, ${operator} of ${key}`),
+      values: expectStrings(values, `${location}, ${operator} of ${key}`),
     })),
   );
 
-const strings = (raw: unknown, place: string): string[] =>
+const expectStrings = (raw: unknown, location: string): string[] =>
   (Array.isArray(raw) ? raw : [raw]).map((value: unknown) => {
     if (typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') return String(value);
-    throw new TypeError(`${place}: expected text, found ${JSON.stringify(value)}; are its intrinsics resolved?`);
+    throw new TypeError(`${location}: expected text, found ${JSON.stringify(value)}; are its intrinsics resolved?`);
   });
 
-const record = (raw: unknown, place: string): Readonly<Record<string, unknown>> => {
+const expectObject = (raw: unknown, location: string): Readonly<Record<string, unknown>> => {
   if (typeof raw === 'object' && raw !== null && !Array.isArray(raw)) return { ...raw };
-  throw new TypeError(`${place}: expected an object, found ${JSON.stringify(raw)}`);
+  throw new TypeError(`${location}: expected an object, found ${JSON.stringify(raw)}`);
 };

@@ -1,15 +1,18 @@
 import { AwsError } from '../aws/service.ts';
-import { PAYLOAD_MAX } from './outcome.ts';
-import { type FunctionSpec, functionNameOf, type Invocation, regionOf } from './ports.ts';
+import { MAX_PAYLOAD_BYTES } from './outcome.ts';
+import { type FunctionSpec, type Invocation, parseFunctionName, parseFunctionRegion } from './ports.ts';
 
 /** Asynchronous events: 1 MB; https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html */
-const EVENT_MAX = 1_048_576;
+const MAX_EVENT_BYTES = 1_048_576;
 
 /**
  * Returns the JSON payload for an invocation. Throws if Lambda would reject the request before starting the function.
  */
-export const acceptPayload = ({ payload, invocationType }: Pick<Invocation, 'payload' | 'invocationType'>): string => {
-  const limit = invocationType === 'Event' ? EVENT_MAX : PAYLOAD_MAX;
+export const validateInvokePayload = ({
+  payload,
+  invocationType,
+}: Pick<Invocation, 'payload' | 'invocationType'>): string => {
+  const limit = invocationType === 'Event' ? MAX_EVENT_BYTES : MAX_PAYLOAD_BYTES;
   const size = Buffer.byteLength(payload);
   if (size > limit)
     throw new AwsError(
@@ -29,12 +32,12 @@ export const acceptPayload = ({ payload, invocationType }: Pick<Invocation, 'pay
 };
 
 /** Returns the function name. Throws if the ARN specifies a Region other than the one that received the request. */
-export const acceptName = (nameOrArn: string, region: string): string => {
-  const named = regionOf(nameOrArn);
-  if (named === undefined || named === region) return functionNameOf(nameOrArn);
+export const resolveFunctionName = (nameOrArn: string, region: string): string => {
+  const arnRegion = parseFunctionRegion(nameOrArn);
+  if (arnRegion === undefined || arnRegion === region) return parseFunctionName(nameOrArn);
   throw new AwsError(
     'ResourceNotFoundException',
-    `Functions from '${named}' are not reachable in this region ('${region}')`,
+    `Functions from '${arnRegion}' are not reachable in this region ('${region}')`,
     { status: 404, members: { Type: 'User' } },
   );
 };
@@ -52,21 +55,21 @@ export const functionNotFound = ({ region, account, name }: { region: string; ac
 /** The deployed functions, by Region and name. */
 export const createRegistry = () => {
   const functions = new Map<string, FunctionSpec>();
-  const keyOf = (region: string, name: string): string => `${region} ${name}`;
+  const toKey = (region: string, name: string): string => `${region} ${name}`;
   return {
     put: (spec: FunctionSpec): FunctionSpec | undefined => {
-      const key = keyOf(spec.region, spec.name);
+      const key = toKey(spec.region, spec.name);
       const before = functions.get(key);
       functions.set(key, spec);
       return before;
     },
     remove: (region: string, name: string): FunctionSpec | undefined => {
-      const before = functions.get(keyOf(region, name));
-      functions.delete(keyOf(region, name));
+      const before = functions.get(toKey(region, name));
+      functions.delete(toKey(region, name));
       return before;
     },
-    get: (region: string, name: string) => functions.get(keyOf(region, name)),
-    isCurrent: (spec: FunctionSpec) => functions.get(keyOf(spec.region, spec.name)) === spec,
+    get: (region: string, name: string) => functions.get(toKey(region, name)),
+    isCurrent: (spec: FunctionSpec) => functions.get(toKey(spec.region, spec.name)) === spec,
     inRegion: (region: string) =>
       [...functions.values()].filter((spec) => spec.region === region).sort((a, b) => (a.name < b.name ? -1 : 1)),
     hasRole: (roleArn: string) => [...functions.values()].some((spec) => spec.roleArn === roleArn),

@@ -8,7 +8,7 @@ export interface Connection {
 }
 
 /** Lists the connections in a `TouchCache` or `FenceCache` payload. Empty for any other payload. */
-export const connectionsIn = (payload: string): Connection[] => {
+export const parsePayloadConnections = (payload: string): Connection[] => {
   if (!payload.includes('"host"')) return [];
   const { datastore, target, local, remote } = Object(parseJson(payload));
   return [target, local?.target, remote?.target]
@@ -20,10 +20,10 @@ export const connectionsIn = (payload: string): Connection[] => {
  * Infers how `FenceCache` changed a cache's pause from its request and response, because real servers do not report
  * commands.
  */
-export const pauseIn = (payload: string, answer: string): { readonly pause?: unknown } => {
+export const inferPause = (payload: string, response: string): { readonly pause?: unknown } => {
   if (!payload.includes('"act"')) return {};
   const { datastore, act, until } = Object(parseJson(payload));
-  const { role, marked } = Object(Object(parseJson(answer)).shards?.[0]);
+  const { role, marked } = Object(Object(parseJson(response)).shards?.[0]);
   if (role === undefined || act === 'try' || act === 'find') return {};
   const isPaused = marked && (act === 'hold' ? role === 'slave' : role === 'master' && act !== 'release');
   return { pause: { datastore, role, until: isPaused ? until : 0 } };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { openNetworkPort } from './network.ts';
-import type { Ending, ExecutionEnvironment, FunctionSpec, LambdaPorts, RoleCredentials } from './ports.ts';
+import type { EnvironmentResult, ExecutionEnvironment, FunctionSpec, LambdaPorts, RoleCredentials } from './ports.ts';
 import type { InvokeMessage, WorkerMessage, WorkerStart } from './worker/protocol.ts';
 
 const MAIN = new URL('./worker/main.ts', import.meta.url);
@@ -17,13 +17,13 @@ export class FunctionWorker implements ExecutionEnvironment {
   readonly spec: FunctionSpec;
   readonly logStream: string;
   /** The thread's first message: either `ready` or its initialisation failure. */
-  readonly started: Promise<Ending>;
+  readonly started: Promise<EnvironmentResult>;
   invocations = 0;
   ended = false;
   /** Receives the lines that the function logs. The runtime sets it for each invocation. */
   onLine: (line: string) => void = () => {};
   readonly #worker: Worker;
-  #waiting: ((ending: Ending) => void) | undefined;
+  #waiting: ((result: EnvironmentResult) => void) | undefined;
   #killed = false;
 
   constructor(spec: FunctionSpec, ports: LambdaPorts, logStream: string) {
@@ -32,7 +32,7 @@ export class FunctionWorker implements ExecutionEnvironment {
     const origin = { region: spec.region, inVpc: spec.inVpc };
     const { port, close } = openNetworkPort(ports, origin);
     const { places, cells } = ports.network;
-    const network = { origin, places, cells, front: frontOf(ports.endpoint()), port };
+    const network = { origin, places, cells, front: parseEndpoint(ports.endpoint()), port };
     const lead = ports.lead ?? new Float64Array(1);
     const workerStart: WorkerStart = { codeDirectory: spec.codeDirectory, handler: spec.handler, network, lead };
     this.started = this.#nextResult();
@@ -42,7 +42,7 @@ export class FunctionWorker implements ExecutionEnvironment {
       transferList: [port],
       execArgv: ['--import', PRELOAD.href],
       env: {
-        ...environmentOf(spec, { credentials: ports.credentialsFor(spec.roleArn, spec.name), logStream }),
+        ...buildEnvironment(spec, { credentials: ports.credentialsFor(spec.roleArn, spec.name), logStream }),
         NODE_COMPILE_CACHE: compileCache(),
       },
       resourceLimits: { maxOldGenerationSizeMb: heapLimit(spec.memoryMb), maxYoungGenerationSizeMb: 16 },
@@ -63,12 +63,12 @@ export class FunctionWorker implements ExecutionEnvironment {
   }
 
   /** Runs one invocation. Always resolves; the caller enforces the deadline. */
-  run(message: InvokeMessage): Promise<Ending> {
+  run(message: InvokeMessage): Promise<EnvironmentResult> {
     if (this.ended) return Promise.resolve({ kind: 'exit', code: 1, killed: this.#killed });
     this.invocations += 1;
-    const ending = this.#nextResult();
+    const result = this.#nextResult();
     this.#worker.postMessage(message);
-    return ending;
+    return result;
   }
 
   /** Terminates the thread immediately, even if it is busy. Resolves once the thread has exited. */
@@ -77,14 +77,14 @@ export class FunctionWorker implements ExecutionEnvironment {
     await this.#worker.terminate();
   }
 
-  #nextResult(): Promise<Ending> {
+  #nextResult(): Promise<EnvironmentResult> {
     return new Promise((resolve) => {
       this.#waiting = resolve;
     });
   }
 
-  #settle(ending: Ending): void {
-    this.#waiting?.(ending);
+  #settle(result: EnvironmentResult): void {
+    this.#waiting?.(result);
     this.#waiting = undefined;
   }
 }
@@ -106,7 +106,7 @@ const compileCache = (): string => {
 /** Returns the heap limit in MB: the function's memory size, clamped so that eight workers fit on a laptop. */
 const heapLimit = (memoryMb: number): number => Math.min(Math.max(memoryMb, 128), 512);
 
-const frontOf = (endpoint: string): { host: string; port: number } => {
+const parseEndpoint = (endpoint: string): { host: string; port: number } => {
   const { hostname, port } = new URL(endpoint);
   return { host: hostname === 'localhost' ? '127.0.0.1' : hostname, port: Number(port || 80) };
 };
@@ -115,7 +115,7 @@ const frontOf = (endpoint: string): { host: string; port: number } => {
  * Builds a function's environment: its own variables plus Lambda's reserved variables
  * (https://docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html). The sandbox's variables are not inherited.
  */
-const environmentOf = (
+const buildEnvironment = (
   spec: FunctionSpec,
   { credentials, logStream }: { credentials: RoleCredentials; logStream: string },
 ): Record<string, string> => ({

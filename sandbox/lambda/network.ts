@@ -1,12 +1,12 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { Network } from '../network.ts';
 import type { LambdaPorts, Origin } from './ports.ts';
-import type { Question, Reply } from './worker/protocol.ts';
+import type { NetworkQuery, Reply } from './worker/protocol.ts';
 
 /** Waits for a Region to recover from a blackout. */
 export interface BlackoutWaiter {
   /** Resolves immediately if the Region is reachable. Otherwise, it resolves if and when the Region recovers. */
-  readonly untilOver: (region: string) => Promise<void>;
+  readonly waitForRecovery: (region: string) => Promise<void>;
   /** Drops all waiters. Their promises never resolve. */
   readonly stop: () => void;
 }
@@ -14,22 +14,22 @@ export interface BlackoutWaiter {
 /** Work that a blackout delays resumes when the blackout ends, as it would from the queues of a real Region. */
 export const createBlackoutWaiter = (network: Network): BlackoutWaiter => {
   const waiting = new Set<() => void>();
-  const untilOver = (region: string): Promise<void> => {
-    if (!network.isDark(region)) return Promise.resolve();
+  const waitForRecovery = (region: string): Promise<void> => {
+    if (!network.isUnreachable(region)) return Promise.resolve();
     return new Promise((resolve) => {
-      const forget = network.onChange(() => {
-        if (network.isDark(region)) return;
-        forget();
-        waiting.delete(forget);
+      const unsubscribe = network.onChange(() => {
+        if (network.isUnreachable(region)) return;
+        unsubscribe();
+        waiting.delete(unsubscribe);
         resolve();
       });
-      waiting.add(forget);
+      waiting.add(unsubscribe);
     });
   };
   return {
-    untilOver,
+    waitForRecovery,
     stop: () => {
-      for (const forget of waiting) forget();
+      for (const unsubscribe of waiting) unsubscribe();
       waiting.clear();
     },
   };
@@ -43,12 +43,12 @@ export const openNetworkPort = (
   origin: Origin,
 ): { readonly port: MessagePort; readonly close: () => void } => {
   const { port1, port2 } = new MessageChannel();
-  const answer = (question: Question): Reply => {
+  const handleQuery = (question: NetworkQuery): Reply => {
     if (!ports.network.reaches(origin.region, origin.region)) return { kind: 'silence' };
     return question.kind === 'resolve' ? recordsFor(ports, origin, question) : addressFor(ports, origin, question);
   };
-  port1.on('message', ({ id, question }: { id: number; question: Question }) => {
-    const reply = answer(question);
+  port1.on('message', ({ id, question }: { id: number; question: NetworkQuery }) => {
+    const reply = handleQuery(question);
     // A lost packet gets no reply at all.
     if (reply.kind !== 'silence') port1.postMessage({ id, reply });
   });
@@ -62,7 +62,7 @@ const recordsFor = (
   { name, type }: { name: string; type: string },
 ): Reply => {
   const { rcode, answers } = resolve(name, type, origin);
-  const records = answers.filter((answer) => type === 'ANY' || answer.type === type);
+  const records = answers.filter((handleQuery) => type === 'ANY' || handleQuery.type === type);
   if (records.length > 0) return { kind: 'records', records: records.map(({ data, ttl }) => ({ data, ttl })) };
   // A real resolver would look up external names on the internet. In the sandbox, they do not resolve.
   const code = rcode === 'NOERROR' ? 'ENODATA' : 'ENOTFOUND';
@@ -79,9 +79,9 @@ const addressFor = (
   const found = isAddress ? undefined : ports.resolve(host, 'A', origin).answers.findLast(({ type }) => type === 'A');
   if (!isAddress && !found) return { kind: 'error', code: 'ENOTFOUND', message: `${host} does not resolve` };
   const ip = found ? String(found.data) : host;
-  const there = regionOfAddress(ports.network.regions, ip);
-  if (there === undefined) return { kind: 'error', code: 'ECONNREFUSED', message: `${host} resolves to ${ip}` };
-  if (!origin.inVpc || !ports.network.reaches(origin.region, there)) return { kind: 'silence' };
+  const targetRegion = findAddressRegion(ports.network.regions, ip);
+  if (targetRegion === undefined) return { kind: 'error', code: 'ECONNREFUSED', message: `${host} resolves to ${ip}` };
+  if (!origin.inVpc || !ports.network.reaches(origin.region, targetRegion)) return { kind: 'silence' };
   const endpoint = found?.name.endsWith(CACHE_DOMAIN) ? found.name : ip;
   const address = ports.addressFor(origin.region, endpoint, port) ?? ports.addressFor(origin.region, ip, port);
   // No server has this address. In a VPC, security groups drop these packets instead of refusing the connection.
@@ -89,5 +89,5 @@ const addressFor = (
 };
 
 /** The nth Region has the loopback addresses 127.0.n.*, starting from n = 1. */
-const regionOfAddress = (regions: readonly string[], ip: string): string | undefined =>
+const findAddressRegion = (regions: readonly string[], ip: string): string | undefined =>
   regions[Number(/^127\.0\.(\d+)\.\d+$/.exec(ip)?.[1] ?? 0) - 1];

@@ -1,7 +1,7 @@
 import type { FunctionSpec, LambdaPorts } from './ports.ts';
 
 /** The runtime's view of an invocation result. */
-export interface Outcome {
+export interface InvocationOutcome {
   readonly payload: string;
   readonly functionError?: 'Unhandled';
   readonly heapMb?: number;
@@ -14,13 +14,16 @@ export interface Outcome {
 const failure = (errorType: string, errorMessage: string): string => JSON.stringify({ errorType, errorMessage });
 
 /** The outcome when the function times out, with Lambda's error message. */
-export const timedOut = (requestId: string, { now, timeoutMs }: { now: number; timeoutMs: number }): Outcome => {
-  const words = `Task timed out after ${(timeoutMs / 1000).toFixed(2)} seconds`;
+export const timeoutOutcome = (
+  requestId: string,
+  { now, timeoutMs }: { now: number; timeoutMs: number },
+): InvocationOutcome => {
+  const errorText = `Task timed out after ${(timeoutMs / 1000).toFixed(2)} seconds`;
   return {
-    payload: failure('Sandbox.Timedout', `RequestId: ${requestId} Error: ${words}`),
+    payload: failure('Sandbox.Timedout', `RequestId: ${requestId} Error: ${errorText}`),
     functionError: 'Unhandled',
     reusable: false,
-    note: `${new Date(now).toISOString()} ${requestId} ${words}`,
+    note: `${new Date(now).toISOString()} ${requestId} ${errorText}`,
   };
 };
 
@@ -28,11 +31,14 @@ export const timedOut = (requestId: string, { now, timeoutMs }: { now: number; t
  * The outcome when the process exits during the invocation, with Lambda's error message. `killed` means that it was
  * killed externally or ran out of memory.
  */
-export const exited = (requestId: string, { code, killed }: { code: number; killed: boolean }): Outcome => {
+export const exitOutcome = (
+  requestId: string,
+  { code, killed }: { code: number; killed: boolean },
+): InvocationOutcome => {
   const status = killed ? 'signal: killed' : `exit status ${code}`;
-  const words =
+  const errorText =
     code === 0 && !killed ? 'Runtime exited without providing a reason' : `Runtime exited with error: ${status}`;
-  const message = `RequestId: ${requestId} Error: ${words}`;
+  const message = `RequestId: ${requestId} Error: ${errorText}`;
   return {
     payload: failure('Runtime.ExitError', message),
     functionError: 'Unhandled',
@@ -45,14 +51,14 @@ export const exited = (requestId: string, { code, killed }: { code: number; kill
  * "Invocation payload (request and response)": 6 MB each;
  * https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
  */
-export const PAYLOAD_MAX = 6_291_456;
+export const MAX_PAYLOAD_BYTES = 6_291_456;
 
 /** The outcome when the function returns. A result that is too large becomes a failure. */
-export const answered = ({ payload, heapMb }: { payload: string; heapMb: number }): Outcome => {
-  if (Buffer.byteLength(payload) <= PAYLOAD_MAX) return { payload, heapMb, reusable: true };
-  const words = `Response payload size exceeded maximum allowed payload size (${PAYLOAD_MAX} bytes).`;
+export const resultOutcome = ({ payload, heapMb }: { payload: string; heapMb: number }): InvocationOutcome => {
+  if (Buffer.byteLength(payload) <= MAX_PAYLOAD_BYTES) return { payload, heapMb, reusable: true };
+  const errorText = `Response payload size exceeded maximum allowed payload size (${MAX_PAYLOAD_BYTES} bytes).`;
   return {
-    payload: failure('Function.ResponseSizeTooLarge', words),
+    payload: failure('Function.ResponseSizeTooLarge', errorText),
     functionError: 'Unhandled',
     heapMb,
     reusable: true,
@@ -114,7 +120,7 @@ export const openLog = (
  * Builds the metrics that Lambda publishes for a function:
  * https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html
  */
-export const ownMetrics = (name: string, counts: Readonly<Record<string, number>>) => ({
+export const buildLambdaMetrics = (name: string, counts: Readonly<Record<string, number>>) => ({
   Namespace: 'AWS/Lambda',
   MetricData: Object.entries(counts).map(([MetricName, Value]) => ({
     MetricName,

@@ -37,22 +37,22 @@ export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => 
   /** Least recently used first. */
   const idle = new Set<W>();
   const waiters: Waiter<W>[] = [];
-  const ending = new Set<Promise<void>>();
+  const terminations = new Set<Promise<void>>();
   let stopped = false;
 
-  const end = (worker: W): void => {
+  const terminate = (worker: W): void => {
     workers.delete(worker);
     idle.delete(worker);
-    const gone = worker.kill().finally(() => ending.delete(gone));
-    ending.add(gone);
+    const termination = worker.kill().finally(() => terminations.delete(termination));
+    terminations.add(termination);
   };
-  const place = (spec: FunctionSpec, force: boolean): W | undefined => {
-    for (const worker of idle) if (worker.ended) end(worker);
+  const tryAcquire = (spec: FunctionSpec, force: boolean): W | undefined => {
+    for (const worker of idle) if (worker.ended) terminate(worker);
     const warm = [...idle].findLast((worker) => worker.spec === spec);
     if (warm) idle.delete(warm);
     if (warm) return warm;
     const [oldest] = idle;
-    if (workers.size >= max && oldest) end(oldest);
+    if (workers.size >= max && oldest) terminate(oldest);
     if (workers.size >= max && !force) return undefined;
     const worker = start(spec);
     workers.add(worker);
@@ -60,7 +60,7 @@ export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => 
   };
   const serve = (): void => {
     for (let [next] = waiters; next; [next] = waiters) {
-      const worker = place(next.spec, false);
+      const worker = tryAcquire(next.spec, false);
       if (!worker) return;
       waiters.shift();
       next.resolve(worker);
@@ -71,31 +71,31 @@ export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => 
     acquire: (spec, { nested }) =>
       new Promise((resolve, reject) => {
         if (stopped) throw new Error('the sandbox has stopped');
-        const worker = nested || waiters.length === 0 ? place(spec, nested) : undefined;
+        const worker = nested || waiters.length === 0 ? tryAcquire(spec, nested) : undefined;
         if (worker) resolve(worker);
         else waiters.push({ spec, resolve, reject });
       }),
     release: (worker, { reusable }) => {
       if (reusable && !worker.ended && workers.has(worker)) idle.add(worker);
-      else end(worker);
+      else terminate(worker);
       serve();
-      for (const oldest of idle) if (workers.size > max) end(oldest);
+      for (const oldest of idle) if (workers.size > max) terminate(oldest);
     },
     kill: (matches) => {
-      const doomed = [...workers].filter(matches);
-      for (const worker of doomed) end(worker);
+      const toKill = [...workers].filter(matches);
+      for (const worker of toKill) terminate(worker);
       serve();
-      return doomed.length;
+      return toKill.length;
     },
     retire: (spec) => {
-      for (const worker of idle) if (worker.spec === spec) end(worker);
+      for (const worker of idle) if (worker.spec === spec) terminate(worker);
       serve();
     },
     stop: async () => {
       stopped = true;
       for (const { reject } of waiters.splice(0)) reject(new Error('the sandbox has stopped'));
-      for (const worker of workers) end(worker);
-      await Promise.all(ending);
+      for (const worker of workers) terminate(worker);
+      await Promise.all(terminations);
     },
   };
 };

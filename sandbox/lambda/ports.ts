@@ -84,14 +84,14 @@ export interface AsyncConfig {
 }
 
 /** Extracts the function name from a name, partial ARN or ARN, with or without a qualifier, as the Lambda API does. */
-export const functionNameOf = (nameOrArn: string): string => {
+export const parseFunctionName = (nameOrArn: string): string => {
   const parts = nameOrArn.split(':');
   const marker = parts.indexOf('function');
   return (marker < 0 ? parts[0] : parts[marker + 1]) ?? '';
 };
 
 /** Extracts the Region from an ARN. Undefined for a bare name. */
-export const regionOf = (nameOrArn: string): string | undefined =>
+export const parseFunctionRegion = (nameOrArn: string): string | undefined =>
   nameOrArn.startsWith('arn:') ? nameOrArn.split(':')[3] : undefined;
 
 /** An Invoke request. */
@@ -123,20 +123,22 @@ export interface InvocationResult {
 }
 
 /** The result of an initialisation or an invocation in an execution environment. */
-export type Ending = Exclude<WorkerMessage, { kind: 'log' }> | { kind: 'exit'; code: number; killed: boolean };
+export type EnvironmentResult =
+  | Exclude<WorkerMessage, { kind: 'log' }>
+  | { kind: 'exit'; code: number; killed: boolean };
 
 /** Runs a function, one invocation at a time: either a worker thread or, in a simulation, the simulation's process. */
 export interface ExecutionEnvironment {
   readonly spec: FunctionSpec;
   readonly logStream: string;
   /** The environment's first message: either `ready` or its initialisation failure. */
-  readonly started: Promise<Ending>;
+  readonly started: Promise<EnvironmentResult>;
   readonly invocations: number;
   readonly ended: boolean;
   /** Receives the lines that the function logs. The runtime sets it for each invocation. */
   onLine: (line: string) => void;
   /** Runs one invocation. Always resolves; the caller enforces the deadline. */
-  readonly run: (message: InvokeMessage) => Promise<Ending>;
+  readonly run: (message: InvokeMessage) => Promise<EnvironmentResult>;
   /** Kills the environment immediately, even if it is busy. It does not make any calls afterwards. */
   readonly kill: () => Promise<void>;
 }

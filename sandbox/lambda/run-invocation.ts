@@ -1,49 +1,59 @@
 import { sleep } from '../clock.ts';
-import { connectionsIn, pauseIn } from './connections.ts';
+import { inferPause, parsePayloadConnections } from './connections.ts';
 import type { BlackoutWaiter } from './network.ts';
-import { answered, exited, type Outcome, openLog, ownMetrics, timedOut } from './outcome.ts';
+import {
+  buildLambdaMetrics,
+  exitOutcome,
+  type InvocationOutcome,
+  openLog,
+  resultOutcome,
+  timeoutOutcome,
+} from './outcome.ts';
 import type { Pool } from './pool.ts';
-import type { Ending, ExecutionEnvironment, FunctionSpec, InvocationResult, LambdaPorts } from './ports.ts';
+import type { EnvironmentResult, ExecutionEnvironment, FunctionSpec, InvocationResult, LambdaPorts } from './ports.ts';
 
 /** Lambda's defaults: https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html */
 const RETRIES = 2;
 const MAXIMUM_AGE_SECONDS = 21_600;
 const RETRY_DELAYS_MS = [60_000, 120_000];
 
-type Condition = 'RetriesExhausted' | 'EventAgeExceeded';
+type DropCondition = 'RetriesExhausted' | 'EventAgeExceeded';
 
 /**
  * Processes an asynchronous event. After a failure, the function is retried as often as its configuration allows, and
  * the event is then counted as dropped. Every attempt has the same request id.
  */
 export const runEvent = async (
-  parts: InvocationParts & { ports: Pick<LambdaPorts, 'retryDelaysMs'> },
+  dependencies: InvocationDependencies & { ports: Pick<LambdaPorts, 'retryDelaysMs'> },
   event: Attempt & { readonly acceptedAt: number; readonly stopped: () => boolean },
 ): Promise<void> => {
-  const { clock, retryDelaysMs = RETRY_DELAYS_MS } = parts.ports;
+  const { clock, retryDelaysMs = RETRY_DELAYS_MS } = dependencies.ports;
   const { maximumRetryAttempts = RETRIES, maximumEventAgeSeconds = MAXIMUM_AGE_SECONDS } = event.spec.asyncConfig ?? {};
   const expiresAt = event.acceptedAt + maximumEventAgeSeconds * 1000;
   for (let attempts = 1; ; attempts += 1) {
-    await parts.blackouts.untilOver(event.spec.region);
-    if (clock.now() > expiresAt) return giveUp(parts, event, { condition: 'EventAgeExceeded', attempts: attempts - 1 });
-    const result = await runInvocation(parts, event);
+    await dependencies.blackouts.waitForRecovery(event.spec.region);
+    if (clock.now() > expiresAt)
+      return dropEvent(dependencies, event, { condition: 'EventAgeExceeded', attempts: attempts - 1 });
+    const result = await runInvocation(dependencies, event);
     if (!result.functionError || event.stopped()) return;
-    if (attempts > maximumRetryAttempts) return giveUp(parts, event, { condition: 'RetriesExhausted', attempts });
+    if (attempts > maximumRetryAttempts)
+      return dropEvent(dependencies, event, { condition: 'RetriesExhausted', attempts });
     const delayMs = retryDelaysMs[attempts - 1] ?? retryDelaysMs.at(-1) ?? 0;
-    if (clock.now() + delayMs > expiresAt) return giveUp(parts, event, { condition: 'EventAgeExceeded', attempts });
+    if (clock.now() + delayMs > expiresAt)
+      return dropEvent(dependencies, event, { condition: 'EventAgeExceeded', attempts });
     await sleep(clock, delayMs);
     if (event.stopped()) return;
   }
 };
 
-const giveUp = (
-  { ports }: InvocationParts,
+const dropEvent = (
+  { ports }: InvocationDependencies,
   { spec: { name, region }, requestId }: Attempt,
-  { condition, attempts }: { condition: Condition; attempts: number },
+  { condition, attempts }: { condition: DropCondition; attempts: number },
 ): void => {
   const detail = { phase: 'dropped', requestId, condition, attempts };
   ports.history.append({ kind: 'function', region, name, detail });
-  ports.publish?.(region, ownMetrics(name, { AsyncEventsDropped: 1 }));
+  ports.publish?.(region, buildLambdaMetrics(name, { AsyncEventsDropped: 1 }));
 };
 
 /**
@@ -52,7 +62,7 @@ const giveUp = (
  */
 const INIT_LIMIT_MS = 10_000;
 
-export interface InvocationParts {
+export interface InvocationDependencies {
   readonly ports: Pick<LambdaPorts, 'clock' | 'history' | 'log' | 'publish'>;
   readonly pool: Pool<ExecutionEnvironment>;
   readonly blackouts: BlackoutWaiter;
@@ -74,42 +84,45 @@ export interface Attempt {
  * Runs a function once. Resolves regardless of what the function does. In an unreachable Region, it only starts after
  * the Region recovers.
  */
-export const runInvocation = async (parts: InvocationParts, attempt: Attempt): Promise<InvocationResult> => {
-  await parts.blackouts.untilOver(attempt.spec.region);
-  parts.working.add(attempt);
+export const runInvocation = async (
+  dependencies: InvocationDependencies,
+  attempt: Attempt,
+): Promise<InvocationResult> => {
+  await dependencies.blackouts.waitForRecovery(attempt.spec.region);
+  dependencies.working.add(attempt);
   try {
-    return await work(parts, attempt);
+    return await work(dependencies, attempt);
   } finally {
-    parts.working.delete(attempt);
+    dependencies.working.delete(attempt);
   }
 };
 
-const work = async (parts: InvocationParts, attempt: Attempt): Promise<InvocationResult> => {
-  const { ports, pool } = parts;
+const work = async (dependencies: InvocationDependencies, attempt: Attempt): Promise<InvocationResult> => {
+  const { ports, pool } = dependencies;
   const { spec, requestId } = attempt;
   const { name, region } = spec;
   const worker = await pool.acquire(spec, attempt);
-  const note = (phase: string, detail: object): void =>
+  const recordPhase = (phase: string, detail: object): void =>
     ports.history.append({ kind: 'function', region, name, detail: { phase, requestId, ...detail } });
   const log = openLog(ports.log, { spec, logStream: worker.logStream, requestId });
   worker.onLine = log.line;
 
   const cold = worker.invocations === 0;
-  const bornAt = ports.clock.now();
-  const started = cold ? await within(ports, { work: worker.started, ms: INIT_LIMIT_MS }) : undefined;
+  const initStartedAt = ports.clock.now();
+  const started = cold ? await withTimeout(ports, { work: worker.started, ms: INIT_LIMIT_MS }) : undefined;
   const startedAt = ports.clock.now();
-  if (cold) note('cold', { initMs: startedAt - bornAt });
+  if (cold) recordPhase('cold', { initMs: startedAt - initStartedAt });
   log.start();
-  const connections = connectionsIn(attempt.payload);
-  note('start', { cold, ...(connections.length > 0 && { connections }) });
-  const outcome = await finish(parts, { attempt, worker, started });
+  const connections = parsePayloadConnections(attempt.payload);
+  recordPhase('start', { cold, ...(connections.length > 0 && { connections }) });
+  const outcome = await finish(dependencies, { attempt, worker, started });
   const durationMs = ports.clock.now() - startedAt;
   const { heapMb, functionError, payload } = outcome;
-  log.end({ durationMs, heapMb, note: outcome.note, ...(cold && { initMs: startedAt - bornAt }) });
+  log.end({ durationMs, heapMb, note: outcome.note, ...(cold && { initMs: startedAt - initStartedAt }) });
   const failure = functionError && { functionError, error: payload.slice(0, 1000) };
-  note('end', { durationMs, heapMb, ...failure, ...pauseIn(attempt.payload, payload) });
+  recordPhase('end', { durationMs, heapMb, ...failure, ...inferPause(attempt.payload, payload) });
   // A success publishes 0 errors.
-  ports.publish?.(region, ownMetrics(name, { Invocations: 1, Errors: functionError === undefined ? 0 : 1 }));
+  ports.publish?.(region, buildLambdaMetrics(name, { Invocations: 1, Errors: functionError === undefined ? 0 : 1 }));
   worker.onLine = () => {};
   pool.release(worker, { reusable: outcome.reusable && attempt.current() });
   return {
@@ -125,39 +138,44 @@ const work = async (parts: InvocationParts, attempt: Attempt): Promise<Invocatio
   };
 };
 
-type Late = 'late';
+type TimedOut = 'late';
 
 const finish = async (
-  { ports, blackouts }: InvocationParts,
-  { attempt, worker, started }: { attempt: Attempt; worker: ExecutionEnvironment; started: Ending | Late | undefined },
-): Promise<Outcome> => {
+  { ports, blackouts }: InvocationDependencies,
+  {
+    attempt,
+    worker,
+    started,
+  }: { attempt: Attempt; worker: ExecutionEnvironment; started: EnvironmentResult | TimedOut | undefined },
+): Promise<InvocationOutcome> => {
   const { spec, requestId, payload, functionArn } = attempt;
-  const late = (): Outcome => timedOut(requestId, { now: ports.clock.now(), timeoutMs: spec.timeoutMs });
-  if (started === 'late') return late();
-  if (started && started.kind !== 'ready') return outcomeOf(started, requestId);
+  const toTimeout = (): InvocationOutcome =>
+    timeoutOutcome(requestId, { now: ports.clock.now(), timeoutMs: spec.timeoutMs });
+  if (started === 'late') return toTimeout();
+  if (started && started.kind !== 'ready') return toOutcome(started, requestId);
   const remainingMs = spec.timeoutMs;
-  const run = worker.run({ requestId, payload, remainingMs, functionArn, traceId: traceIdOf(requestId) });
+  const run = worker.run({ requestId, payload, remainingMs, functionArn, traceId: toTraceId(requestId) });
   // A function's result cannot leave an unreachable Region. It arrives after the blackout, unless the deadline passes
   // first.
-  const heard = run.then(async (ending) => {
-    await blackouts.untilOver(spec.region);
-    return ending;
+  const delivered = run.then(async (result) => {
+    await blackouts.waitForRecovery(spec.region);
+    return result;
   });
-  const ending = await within(ports, { work: heard, ms: spec.timeoutMs });
-  return ending === 'late' ? late() : outcomeOf(ending, requestId);
+  const result = await withTimeout(ports, { work: delivered, ms: spec.timeoutMs });
+  return result === 'late' ? toTimeout() : toOutcome(result, requestId);
 };
 
-const outcomeOf = (ending: Ending, requestId: string): Outcome => {
-  if (ending.kind === 'result') return answered(ending);
-  if (ending.kind === 'failure')
-    return { payload: ending.payload, functionError: 'Unhandled', heapMb: ending.heapMb, reusable: !ending.fatal };
-  return exited(requestId, ending.kind === 'exit' ? ending : { code: 1, killed: false });
+const toOutcome = (result: EnvironmentResult, requestId: string): InvocationOutcome => {
+  if (result.kind === 'result') return resultOutcome(result);
+  if (result.kind === 'failure')
+    return { payload: result.payload, functionError: 'Unhandled', heapMb: result.heapMb, reusable: !result.fatal };
+  return exitOutcome(requestId, result.kind === 'exit' ? result : { code: 1, killed: false });
 };
 
-const within = <T>(
+const withTimeout = <T>(
   { clock }: Pick<LambdaPorts, 'clock'>,
   { work, ms }: { work: Promise<T>; ms: number },
-): Promise<T | Late> =>
+): Promise<T | TimedOut> =>
   new Promise((resolve) => {
     const cancel = clock.after(ms, () => resolve('late'));
     work.then((value) => {
@@ -166,7 +184,7 @@ const within = <T>(
     });
   });
 
-const traceIdOf = (requestId: string): string => {
+const toTraceId = (requestId: string): string => {
   const digits = requestId.replaceAll('-', '').padEnd(32, '0');
   return `Root=1-${digits.slice(0, 8)}-${digits.slice(8, 32)};Parent=${digits.slice(0, 16)};Sampled=0`;
 };

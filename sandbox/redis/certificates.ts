@@ -22,7 +22,7 @@ let authority: { readonly key: string; readonly cert: string } | undefined;
 /** All servers share one key, because RSA keys are slow to generate. */
 let serverKey: string | undefined;
 
-const settings = (hosts: readonly string[]): string => `[req]
+const opensslConfig = (hosts: readonly string[]): string => `[req]
 distinguished_name = name
 [name]
 [authority]
@@ -43,7 +43,7 @@ export const issueCertificate = (hosts: readonly string[], folder: string): Cert
   const read = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
   const write = (name: string, text: string): void => writeFileSync(path.join(folder, name), text, { mode: 0o600 });
   const newKey = 'req -config openssl.cnf -newkey rsa:2048 -nodes';
-  write('openssl.cnf', settings(hosts));
+  write('openssl.cnf', opensslConfig(hosts));
   if (!authority) {
     openssl(
       `${newKey} -x509 -sha256 -days 365 -extensions authority -subj /CN=sandbox -keyout ca.key -out ca.pem`,
@@ -58,8 +58,8 @@ export const issueCertificate = (hosts: readonly string[], folder: string): Cert
   const withKey = serverKey ? 'req -config openssl.cnf -new -key key.pem' : `${newKey} -keyout key.pem`;
   openssl(`${withKey} -subj /CN=cache -out request.pem`, folder);
   serverKey = read('key.pem');
-  const signed = `-CA ca.pem -CAkey ca.key -set_serial ${randomInt(2 ** 47)} -sha256 -days 365`;
-  openssl(`x509 -req -in request.pem ${signed} -extfile openssl.cnf -extensions server -out cert.pem`, folder);
+  const signingArgs = `-CA ca.pem -CAkey ca.key -set_serial ${randomInt(2 ** 47)} -sha256 -days 365`;
+  openssl(`x509 -req -in request.pem ${signingArgs} -extfile openssl.cnf -extensions server -out cert.pem`, folder);
   return { key: serverKey, cert: read('cert.pem'), ca: authority.cert, caFile: path.join(folder, 'ca.pem') };
 };
 

@@ -9,31 +9,39 @@
  * A promotion is therefore a takeover by each leader, and a demotion is a takeover by each stand-in.
  */
 import { freePort } from '../world/datastores.ts';
-import { nodeIdOf, seatOf } from './cluster-node.ts';
-import { type ClusterRoutes, sourceIn } from './cluster-routes.ts';
-import { nodesOf, type RedisEndpoint, type Shard, shardsIn } from './endpoints.ts';
+import { buildClusterNodeConfig, getClusterNodeId } from './cluster-node.ts';
+import { type ClusterRoutes, getSourceAddress } from './cluster-routes.ts';
+import { listRegionShards, listShardNodes, type RedisEndpoint, type Shard } from './endpoints.ts';
 import type { Fleet } from './fleet.ts';
 import type { RedisNode } from './redis-node.ts';
-import { allStarted, type Beginning, inSync, isMaster, type Replication, regionsOf, until } from './replication.ts';
+import {
+  allStarted,
+  type InitialRedisState,
+  isMaster,
+  listEndpointRegions,
+  type Replication,
+  waitForServers,
+  waitForSync,
+} from './replication.ts';
 
-interface Parts {
+interface ClusterDependencies {
   readonly endpoints: readonly RedisEndpoint[];
   readonly fleet: Fleet;
   readonly routes: ClusterRoutes;
   readonly port: number;
 }
 
-export const clusterMode = (parts: Parts): Replication => ({
-  start: (beginning) => start(parts, beginning),
+export const clusterMode = (parts: ClusterDependencies): Replication => ({
+  start: (initialState) => start(parts, initialState),
   promote: async ({ region }) => {
-    for (const { leader } of shardsIn(parts.endpoints, region)) await takeOver(parts, leader);
+    for (const { leader } of listRegionShards(parts.endpoints, region)) await takeOver(parts, leader);
     // This must come after the takeover, because a leader that is still a replica would sync stale data from its
     // stand-in.
     parts.routes.lead(region, undefined);
   },
   demote: async ({ region }, primary) => {
     parts.routes.lead(region, primary.region);
-    for (const standIn of shardsIn(parts.endpoints, region).map(standInOf)) {
+    for (const standIn of listRegionShards(parts.endpoints, region).map(getStandIn)) {
       // The stand-in's clients would write data that is never read. When they reconnect, they reach the leader.
       for (const type of ['normal', 'pubsub'])
         await parts.fleet.node(standIn.node).control.call('CLIENT', 'KILL', 'TYPE', type);
@@ -42,40 +50,40 @@ export const clusterMode = (parts: Parts): Replication => ({
   },
 });
 
-const standInOf = ({ leader, replicas: [standIn] }: Shard): RedisEndpoint => {
+const getStandIn = ({ leader, replicas: [standIn] }: Shard): RedisEndpoint => {
   if (!standIn) throw new RangeError(`${leader.node} has no replica, so it cannot replicate from another Region`);
   return standIn;
 };
 
-const start = async (parts: Parts, { primary, content = {}, data }: Beginning): Promise<void> => {
+const start = async (parts: ClusterDependencies, { primary, content = {}, data }: InitialRedisState): Promise<void> => {
   const { endpoints, fleet, routes, port } = parts;
   const busPort = await freePort();
-  const starts = regionsOf(endpoints).flatMap((region) => {
+  const starts = listEndpointRegions(endpoints).flatMap((region) => {
     const isPrimary = region === primary.region;
     if (!isPrimary) routes.lead(region, primary.region);
-    const shards = shardsIn(endpoints, region);
-    const ownerOf = (shard: Shard): RedisEndpoint => (isPrimary ? shard.leader : standInOf(shard));
-    const plan = { shards, ownerOf, port, busPort, source: sourceIn(endpoints, region) };
+    const shards = listRegionShards(endpoints, region);
+    const ownerOf = (shard: Shard): RedisEndpoint => (isPrimary ? shard.leader : getStandIn(shard));
+    const plan = { shards, ownerOf, port, busPort, source: getSourceAddress(endpoints, region) };
     return shards.flatMap((shard, index) =>
-      nodesOf(shard).map((endpoint) => {
+      listShardNodes(shard).map((endpoint) => {
         const node = fleet.node(endpoint.node);
-        node.take(seatOf(endpoint, plan));
+        node.take(buildClusterNodeConfig(endpoint, plan));
         return node.start(undefined, isPrimary && endpoint === shard.leader ? data?.[index] : undefined);
       }),
     );
   });
   await allStarted(starts);
-  await inSync(fleet.nodes.values());
-  const leaders = shardsIn(endpoints, primary.region).map(({ leader }) => fleet.node(leader.node));
-  for (const leader of leaders) await storeOwn(leader, content);
-  const copies = regionsOf(endpoints).length - 1;
+  await waitForSync(fleet.nodes.values());
+  const leaders = listRegionShards(endpoints, primary.region).map(({ leader }) => fleet.node(leader.node));
+  for (const leader of leaders) await storeOwnedKeys(leader, content);
+  const secondaryCount = listEndpointRegions(endpoints).length - 1;
   // Without this wait, a Region could be lost before a secondary has the seed keys.
-  for (const [index, { replicas }] of shardsIn(endpoints, primary.region).entries())
-    await leaders[index]?.control.wait(replicas.length + copies, 20_000);
+  for (const [index, { replicas }] of listRegionShards(endpoints, primary.region).entries())
+    await leaders[index]?.control.wait(replicas.length + secondaryCount, 20_000);
 };
 
 /** Stores the keys whose slots the node owns. */
-const storeOwn = async ({ control }: RedisNode, content: Readonly<Record<string, string>>): Promise<void> => {
+const storeOwnedKeys = async ({ control }: RedisNode, content: Readonly<Record<string, string>>): Promise<void> => {
   for (const [key, value] of Object.entries(content))
     await control.set(key, value).catch((error: unknown) => {
       if (!String(Object(error).message).startsWith('MOVED')) throw error;
@@ -87,13 +95,13 @@ const storeOwn = async ({ control }: RedisNode, content: Readonly<Record<string,
  * wait, the next shard's takeover could choose the same epoch, and one of the two would be reverted despite returning
  * OK.
  */
-const takeOver = async ({ endpoints, fleet }: Parts, owner: RedisEndpoint): Promise<void> => {
+const takeOver = async ({ endpoints, fleet }: ClusterDependencies, owner: RedisEndpoint): Promise<void> => {
   const node = fleet.node(owner.node);
   if (!(await isMaster(node))) await node.control.cluster('FAILOVER', 'TAKEOVER');
-  const others = shardsIn(endpoints, owner.region).flatMap(nodesOf);
-  await until(async () => {
+  const others = listRegionShards(endpoints, owner.region).flatMap(listShardNodes);
+  await waitForServers(async () => {
     const running = others.map((each) => fleet.node(each.node)).filter(({ pid }) => pid !== undefined);
-    const epochs = await Promise.all(running.map((each) => epochWithOwner(each, nodeIdOf(owner))));
+    const epochs = await Promise.all(running.map((each) => epochWithOwner(each, getClusterNodeId(owner))));
     return epochs.every((epoch) => epoch !== undefined && epoch === epochs[0]);
   }, `the nodes in ${owner.region} did not agree that ${owner.node} owns its slots`);
 };

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import { slotsOf } from '../aws/services/elasticache/describe-global.ts';
-import { nodesOf, type RedisEndpoint, type Shard } from './endpoints.ts';
+import { getSlotRange } from '../aws/services/elasticache/describe-global.ts';
+import { listShardNodes, type RedisEndpoint, type Shard } from './endpoints.ts';
 
 /** A node's cluster configuration, as the contents of the two files that the server reads. */
-export interface Seat {
+export interface ClusterNodeConfig {
   readonly directives: readonly string[];
   /** The initial contents of `cluster-config-file`. The server rewrites this file and reloads it after a restart. */
   readonly nodesFile: string;
@@ -21,13 +21,13 @@ export interface ClusterPlan {
 }
 
 /** Returns a node's cluster node id. */
-export const nodeIdOf = ({ host }: RedisEndpoint): string => createHash('sha1').update(host).digest('hex');
+export const getClusterNodeId = ({ host }: RedisEndpoint): string => createHash('sha1').update(host).digest('hex');
 
 /**
  * Each node starts with the full topology in its file, so no CLUSTER MEET is needed and restored keys land in their
  * slots. Pure.
  */
-export const seatOf = (node: RedisEndpoint, plan: ClusterPlan): Seat => ({
+export const buildClusterNodeConfig = (node: RedisEndpoint, plan: ClusterPlan): ClusterNodeConfig => ({
   directives: [
     'cluster-enabled yes',
     // Only the cluster bus listens here. Clients and replicas connect through the relay at the announced address.
@@ -50,11 +50,11 @@ export const seatOf = (node: RedisEndpoint, plan: ClusterPlan): Seat => ({
 /** The format of `CLUSTER NODES`: https://valkey.io/commands/cluster-nodes/ */
 const nodeLines = (myself: RedisEndpoint, { shards, ownerOf, port, busPort }: ClusterPlan): readonly string[] =>
   shards.flatMap((shard, index) =>
-    nodesOf(shard).map((node) => {
+    listShardNodes(shard).map((node) => {
       const owner = ownerOf(shard);
-      const head = `${nodeIdOf(node)} ${node.loopback}:${port}@${busPort} ${node === myself ? 'myself,' : ''}`;
+      const head = `${getClusterNodeId(node)} ${node.loopback}:${port}@${busPort} ${node === myself ? 'myself,' : ''}`;
       return node === owner
-        ? `${head}master - 0 0 ${index + 1} connected ${slotsOf(index, shards.length)}`
-        : `${head}slave ${nodeIdOf(owner)} 0 0 ${index + 1} connected`;
+        ? `${head}master - 0 0 ${index + 1} connected ${getSlotRange(index, shards.length)}`
+        : `${head}slave ${getClusterNodeId(owner)} 0 0 ${index + 1} connected`;
     }),
   );

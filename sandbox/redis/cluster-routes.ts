@@ -1,22 +1,22 @@
 import type { Socket } from 'node:net';
 import type { Network } from '../network.ts';
 import { networkGate } from '../relay.ts';
-import { type RedisEndpoint, shardsIn } from './endpoints.ts';
+import { listRegionShards, type RedisEndpoint } from './endpoints.ts';
 import type { Fleet } from './fleet.ts';
-import type { Detours } from './relays.ts';
+import type { RouteOverrides } from './relays.ts';
 
 /**
  * Returns the source address of a Region's servers, which is the address of its configuration endpoint. Clients never
  * use it as their source.
  */
-export const sourceIn = (endpoints: readonly RedisEndpoint[], region: string): string =>
+export const getSourceAddress = (endpoints: readonly RedisEndpoint[], region: string): string =>
   endpoints.find((endpoint) => endpoint.region === region)?.loopback ?? '';
 
 /**
  * Routes node addresses in cluster mode. Each address routes to its own node, except for a secondary's stand-in: its
  * address routes servers to the primary's leader, and clients to the secondary's leader.
  */
-export class ClusterRoutes implements Detours {
+export class ClusterRoutes implements RouteOverrides {
   readonly #endpoints: readonly RedisEndpoint[];
   readonly #fleet: Fleet;
   readonly #network: Network;
@@ -42,29 +42,31 @@ export class ClusterRoutes implements Detours {
     for (const [link, from] of this.#links) if (from === region) link.destroy();
   }
 
-  readonly nodeForClients: Detours['nodeForClients'] = (endpoint) =>
+  readonly nodeForClients: RouteOverrides['nodeForClients'] = (endpoint) =>
     (this.#leaderBehind(endpoint, endpoint.region) ?? endpoint).node;
 
-  readonly routeForServers: Detours['routeForServers'] = (endpoint, connection) => {
+  readonly routeForServers: RouteOverrides['routeForServers'] = (endpoint, connection) => {
     const { region } = endpoint;
-    if (connection.remoteAddress !== sourceIn(this.#endpoints, region)) return undefined;
-    const copied = this.#leaderBehind(endpoint, this.#primaries.get(region) ?? region);
-    if (copied)
+    if (connection.remoteAddress !== getSourceAddress(this.#endpoints, region)) return undefined;
+    const leader = this.#leaderBehind(endpoint, this.#primaries.get(region) ?? region);
+    if (leader)
       this.#links.set(
         connection.once('close', () => this.#links.delete(connection)),
         region,
       );
-    const reached = copied ?? endpoint;
+    const destination = leader ?? endpoint;
     return {
-      gate: networkGate(this.#network, region, reached.region),
-      target: () => ({ path: this.#fleet.node(reached.node).socket }),
+      gate: networkGate(this.#network, region, destination.region),
+      target: () => ({ path: this.#fleet.node(destination.node).socket }),
     };
   };
 
   /** If the endpoint belongs to a secondary's stand-in, returns the leader of the same shard in `region`. */
   #leaderBehind(endpoint: RedisEndpoint, region: string): RedisEndpoint | undefined {
     if (!this.#primaries.has(endpoint.region)) return undefined;
-    const index = shardsIn(this.#endpoints, endpoint.region).findIndex(({ replicas }) => replicas[0] === endpoint);
-    return shardsIn(this.#endpoints, region)[index]?.leader;
+    const index = listRegionShards(this.#endpoints, endpoint.region).findIndex(
+      ({ replicas }) => replicas[0] === endpoint,
+    );
+    return listRegionShards(this.#endpoints, region)[index]?.leader;
   }
 }

@@ -19,15 +19,15 @@ export type RedisCluster = ClusterRef & NamedCluster;
  * reader, and .11 upwards for the nodes. They share a port, so each needs its own address. Each additional cluster on
  * the same port in a Region is offset by 50.
  */
-export const endpointsOf = (cluster: RedisCluster, regionNumber: number, clustersAtPort = 0): RedisEndpoint[] => {
+export const assignEndpoints = (cluster: RedisCluster, regionNumber: number, clustersAtPort = 0): RedisEndpoint[] => {
   const { region } = cluster;
   const { configuration, primary = configuration ?? '', reader, nodes } = endpointNames(cluster);
   const first = nodes[0]?.id ?? '';
-  const at = (last: number): string => `127.0.${regionNumber}.${50 * clustersAtPort + last}`;
+  const toAddress = (lastOctet: number): string => `127.0.${regionNumber}.${50 * clustersAtPort + lastOctet}`;
   return [
-    { region, host: primary, loopback: at(1), node: first },
-    ...(reader ? [{ region, host: reader, loopback: at(2), node: nodes[1]?.id ?? first }] : []),
-    ...nodes.map(({ id, host, shard }, index) => ({ region, host, loopback: at(11 + index), node: id, shard })),
+    { region, host: primary, loopback: toAddress(1), node: first },
+    ...(reader ? [{ region, host: reader, loopback: toAddress(2), node: nodes[1]?.id ?? first }] : []),
+    ...nodes.map(({ id, host, shard }, index) => ({ region, host, loopback: toAddress(11 + index), node: id, shard })),
   ];
 };
 
@@ -39,7 +39,7 @@ export interface Shard {
 }
 
 /** Lists the shards of a Region's cluster in slot order. Throws if the Region has no cluster. */
-export const shardsIn = (endpoints: readonly RedisEndpoint[], region: string): readonly [Shard, ...Shard[]] => {
+export const listRegionShards = (endpoints: readonly RedisEndpoint[], region: string): readonly [Shard, ...Shard[]] => {
   const nodes = endpoints.filter((endpoint) => endpoint.region === region && endpoint.shard !== undefined);
   const [first, ...others] = [...Map.groupBy(nodes, ({ shard }) => shard).values()].flatMap(([leader, ...replicas]) =>
     leader ? [{ leader, replicas }] : [],
@@ -48,4 +48,4 @@ export const shardsIn = (endpoints: readonly RedisEndpoint[], region: string): r
   return [first, ...others];
 };
 
-export const nodesOf = ({ leader, replicas }: Shard): readonly RedisEndpoint[] => [leader, ...replicas];
+export const listShardNodes = ({ leader, replicas }: Shard): readonly RedisEndpoint[] => [leader, ...replicas];

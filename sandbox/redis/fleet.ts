@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { RedisNode } from './redis-node.ts';
-import { isVersion7OrLater, type Login, startWatchdog } from './server.ts';
+import { isVersion7OrLater, type ServerCredentials, startWatchdog } from './server.ts';
 
 /** All of a sandbox's server processes, and their working folder. */
 export interface Fleet {
@@ -17,15 +17,15 @@ export interface Fleet {
 }
 
 /** The exit handlers of all running fleets. They share one listener, because Node warns about more than ten. */
-const endings = new Set<() => void>();
+const exitHandlers = new Set<() => void>();
 process.once('exit', () => {
-  for (const end of endings) end();
+  for (const handler of exitHandlers) handler();
 });
 
 /** Prepares one node per id without starting any. No server outlives this process, regardless of how it exits. */
 export const createFleet = (
   server: string,
-  { ids, ...access }: { ids: readonly string[]; login: Login | undefined; isServerless?: boolean },
+  { ids, ...access }: { ids: readonly string[]; login: ServerCredentials | undefined; isServerless?: boolean },
 ): Fleet => {
   // The path must be short, because Unix socket paths are limited to about 100 characters.
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-'));
@@ -36,11 +36,11 @@ export const createFleet = (
   const onProcess = (): void => watchdog.guard(pids());
   const common = { server, folder, password, ...access, timestamps: isVersion7OrLater(server), onProcess };
   for (const id of ids) nodes.set(id, new RedisNode({ id, ...common }));
-  const endAll = (): void => {
+  const killAll = (): void => {
     for (const node of nodes.values()) node.signal('SIGKILL');
     rmSync(folder, { recursive: true, force: true });
   };
-  endings.add(endAll);
+  exitHandlers.add(killAll);
   return {
     folder,
     nodes,
@@ -53,7 +53,7 @@ export const createFleet = (
     stop: async () => {
       await Promise.all([...nodes.values()].map((node) => node.stop()));
       await watchdog.release();
-      endings.delete(endAll);
+      exitHandlers.delete(killAll);
     },
   };
 };

@@ -5,7 +5,7 @@ import type { Address } from '../relay.ts';
 import type { SilentListener } from './silent-listener.ts';
 
 /** The number of connections that the kernel completes on its own before it drops further attempts. */
-const queued = 2;
+const backlogSize = 2;
 
 /**
  * Makes connection attempts to these addresses hang, without being accepted or refused. Nothing else may be listening
@@ -17,7 +17,7 @@ export const hangConnections = async (addresses: readonly Address[]): Promise<()
   const worker = new Worker(new URL('./silent-listener.ts', import.meta.url), { workerData });
   await once(worker, 'message');
   const fillers = addresses.flatMap((address) =>
-    Array.from({ length: queued }, () => connect(address).on('error', () => {})),
+    Array.from({ length: backlogSize }, () => connect(address).on('error', () => {})),
   );
   return async () => {
     const ended = once(worker, 'exit');

@@ -4,11 +4,11 @@ import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync 
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import type { Content } from '../aws/services/s3.ts';
+import type { ObjectContent } from '../aws/services/s3.ts';
 import type { Address } from '../relay.ts';
-import type { Seat } from './cluster-node.ts';
-import { until } from './replication.ts';
-import { controlUser, type Login, RedisServerUnusable, serverConfig, timestampCommand } from './server.ts';
+import type { ClusterNodeConfig } from './cluster-node.ts';
+import { waitForServers } from './replication.ts';
+import { controlUser, RedisServerUnusable, type ServerCredentials, serverConfig, timestampCommand } from './server.ts';
 
 interface RedisNodeOptions {
   readonly id: string;
@@ -16,7 +16,7 @@ interface RedisNodeOptions {
   /** A folder that all nodes of a world share. */
   readonly folder: string;
   readonly password: string;
-  readonly login: Login | undefined;
+  readonly login: ServerCredentials | undefined;
   readonly isServerless?: boolean | undefined;
   /** Whether a primary writes a timestamp to its replication stream every second. */
   readonly timestamps: boolean;
@@ -58,7 +58,7 @@ export class RedisNode {
   }
 
   /** Configures the node for cluster mode. Call this before the first start. */
-  take({ directives, nodesFile }: Seat): void {
+  take({ directives, nodesFile }: ClusterNodeConfig): void {
     // Stored outside the node's folder, which is emptied on every start.
     const file = path.join(this.#options.folder, `${this.id}.nodes`);
     writeFileSync(file, nodesFile);
@@ -69,7 +69,7 @@ export class RedisNode {
    * Starts the process in its previous replication role, either empty or with saved data. Resolves once it is serving
    * clients.
    */
-  async start(follows: Address | undefined = this.#replicaOf, data?: Content): Promise<void> {
+  async start(follows: Address | undefined = this.#replicaOf, data?: ObjectContent): Promise<void> {
     if (this.#process) throw new RangeError(`${this.id} is running`);
     this.#replicaOf = follows;
     const { server } = this.#options;
@@ -78,20 +78,20 @@ export class RedisNode {
     else if (data) writeFileSync(this.#dump, data.bytes());
     const child = spawn(server, [config], { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
     this.#process = child;
-    const listen = (chunk: Buffer): void => {
+    const captureOutput = (chunk: Buffer): void => {
       this.#recentOutput = (this.#recentOutput + chunk.toString()).slice(-2000);
     };
-    child.stdout.on('data', listen);
-    child.stderr.on('data', listen);
+    child.stdout.on('data', captureOutput);
+    child.stderr.on('data', captureOutput);
     const ended = new Promise<never>((_, reject) => {
-      const over = (reason: string): void => {
+      const onExit = (reason: string): void => {
         if (this.#process === child) this.#process = undefined;
         this.#options.onProcess();
         reject(new RedisServerUnusable(`${server} did not start for ${this.id}: ${reason}`));
       };
       // A program that cannot be spawned emits `error` but never `exit`.
-      child.once('error', (error) => over(error.message));
-      child.once('exit', () => over(reasonIn(this.#recentOutput)));
+      child.once('error', (error) => onExit(error.message));
+      child.once('exit', () => onExit(findExitReason(this.#recentOutput)));
     });
     ended.catch(() => {});
     this.#options.onProcess();
@@ -103,7 +103,7 @@ export class RedisNode {
   /** In cluster mode, a master returns CLUSTERDOWN for its first two seconds. */
   #waitUntilServing(): Promise<void> {
     const isServing = async (): Promise<boolean> => (await this.control.cluster('INFO')).includes('cluster_state:ok');
-    return until(isServing, `${this.id} did not join its cluster`);
+    return waitForServers(isServing, `${this.id} did not join its cluster`);
   }
 
   /** Runs until the process exits. A replica only forwards its primary's stream. */
@@ -175,12 +175,12 @@ export class RedisNode {
 
   #writeConfig(): string {
     const { folder, id, password, login, timestamps, isServerless } = this.#options;
-    const own = path.join(folder, id);
-    rmSync(own, { recursive: true, force: true });
-    mkdirSync(own);
+    const nodeFolder = path.join(folder, id);
+    rmSync(nodeFolder, { recursive: true, force: true });
+    mkdirSync(nodeFolder);
     const file = path.join(folder, `${id}.conf`);
     const config = serverConfig({
-      folder: own,
+      folder: nodeFolder,
       socket: this.socket,
       password,
       login,
@@ -195,7 +195,7 @@ export class RedisNode {
 }
 
 /** Returns the last warning in a server's log, or else its last line. */
-const reasonIn = (log: string): string => {
+const findExitReason = (log: string): string => {
   const lines = log.trim().split('\n');
   return lines.findLast((line) => line.includes(' # ')) ?? lines.at(-1) ?? '';
 };

@@ -23,11 +23,11 @@ interface RelaysOptions {
   readonly socketOf: (node: string) => string;
   /** Returns the socket path for clients, if they must use TLS. Replicas never use TLS. @default `socketOf` */
   readonly clientSocketOf?: ((node: string) => string) | undefined;
-  readonly detours?: Detours | undefined;
+  readonly detours?: RouteOverrides | undefined;
 }
 
 /** In cluster mode, servers connect to the same addresses as clients, and an address can route to a different node. */
-export interface Detours {
+export interface RouteOverrides {
   /** Returns the node that a client currently reaches at an endpoint. */
   readonly nodeForClients: (endpoint: RedisEndpoint) => string;
   /** Returns the route for a connection from a server. Undefined for a connection from a client. */
@@ -46,32 +46,32 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
     await stopHanging();
     await Promise.all(opened.map((each) => each.close()));
   };
-  const opener =
-    (socketOf: RelaysOptions['socketOf']): Open =>
+  const createOpener =
+    (socketOf: RelaysOptions['socketOf']): OpenRelay =>
     async (from, endpoint, listen) => {
-      const one = await relay({
+      const newRelay = await relay({
         listen,
         gate: networkGate(network, from, endpoint.region),
         target: () => ({ path: socketOf(detours?.nodeForClients(endpoint) ?? endpoint.node) }),
         detour: (connection) => detours?.routeForServers(endpoint, connection),
       });
-      opened.push(one);
-      return one.address;
+      opened.push(newRelay);
+      return newRelay.address;
     };
-  const open = opener(options.clientSocketOf ?? options.socketOf);
+  const open = createOpener(options.clientSocketOf ?? options.socketOf);
   const nodes = new Map<string, Address>();
   const tables = new Map<Place, Map<string, Address>>();
   try {
     tables.set(
       'outside',
-      await table(endpoints, (endpoint) => open('outside', endpoint, { host: endpoint.loopback, port })),
+      await buildAddressTable(endpoints, (endpoint) => open('outside', endpoint, { host: endpoint.loopback, port })),
     );
-    stopHanging = hangWhileDark({ network, endpoints, relays: [...opened] });
+    stopHanging = hangDuringBlackouts({ network, endpoints, relays: [...opened] });
     for (const from of network.regions) {
-      const forReplicas = await hiddenTable({ from, endpoints, nodes, open: opener(options.socketOf) });
+      const forReplicas = await buildInternalTable({ from, endpoints, nodes, open: createOpener(options.socketOf) });
       tables.set(
         from,
-        options.clientSocketOf ? await hiddenTable({ from, endpoints, nodes: new Map(), open }) : forReplicas,
+        options.clientSocketOf ? await buildInternalTable({ from, endpoints, nodes: new Map(), open }) : forReplicas,
       );
     }
   } catch (error) {
@@ -90,9 +90,9 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
   };
 };
 
-type Open = (from: Place, endpoint: RedisEndpoint, listen: Address) => Promise<Address>;
+type OpenRelay = (from: Place, endpoint: RedisEndpoint, listen: Address) => Promise<Address>;
 
-const table = async (
+const buildAddressTable = async (
   endpoints: readonly RedisEndpoint[],
   open: (endpoint: RedisEndpoint) => Promise<Address>,
 ): Promise<Map<string, Address>> => {
@@ -104,7 +104,7 @@ const table = async (
   return found;
 };
 
-interface Public {
+interface PublicRelays {
   readonly network: Network;
   readonly endpoints: readonly RedisEndpoint[];
   /** One relay per endpoint, in the same order. */
@@ -112,45 +112,45 @@ interface Public {
 }
 
 /** Makes connections to an unreachable Region hang, so that they are neither accepted nor refused. */
-const hangWhileDark = ({ network, endpoints, relays }: Public): (() => Promise<void>) => {
+const hangDuringBlackouts = ({ network, endpoints, relays }: PublicRelays): (() => Promise<void>) => {
   const hanging = new Map<string, () => Promise<void>>();
   const regions = new Set(endpoints.map(({ region }) => region));
-  const follow = async (region: string): Promise<void> => {
-    const own = relays.filter((_, index) => endpoints[index]?.region === region);
+  const syncRegion = async (region: string): Promise<void> => {
+    const regionRelays = relays.filter((_, index) => endpoints[index]?.region === region);
     const release = hanging.get(region);
-    if (network.isDark(region) === (release !== undefined)) return;
+    if (network.isUnreachable(region) === (release !== undefined)) return;
     if (release) {
       hanging.delete(region);
       await release();
-      await Promise.all(own.map((each) => each.listenAgain()));
+      await Promise.all(regionRelays.map((each) => each.listenAgain()));
       return;
     }
-    for (const each of own) each.stopListening();
-    hanging.set(region, await hangConnections(own.map(({ address }) => address)));
+    for (const each of regionRelays) each.stopListening();
+    hanging.set(region, await hangConnections(regionRelays.map(({ address }) => address)));
   };
   let work = Promise.resolve();
-  const unfollow = network.onChange(() => {
+  const unsubscribe = network.onChange(() => {
     work = work.then(async () => {
-      for (const region of regions) await follow(region);
+      for (const region of regions) await syncRegion(region);
     });
   });
   return async () => {
-    unfollow();
+    unsubscribe();
     await work;
     for (const release of hanging.values()) await release();
   };
 };
 
-interface Hidden {
+interface InternalTableOptions {
   readonly from: string;
   readonly endpoints: readonly RedisEndpoint[];
   readonly nodes: Map<string, Address>;
-  readonly open: Open;
+  readonly open: OpenRelay;
 }
 
 /** Endpoints of the same node share an internal relay, because its address is never exposed. */
-const hiddenTable = ({ from, endpoints, nodes, open }: Hidden): Promise<Map<string, Address>> =>
-  table(endpoints, async (endpoint) => {
+const buildInternalTable = ({ from, endpoints, nodes, open }: InternalTableOptions): Promise<Map<string, Address>> =>
+  buildAddressTable(endpoints, async (endpoint) => {
     const key = `${from}|${endpoint.node}`;
     const address = nodes.get(key) ?? (await open(from, endpoint, { host: '127.0.0.1', port: 0 }));
     nodes.set(key, address);

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Backing, ClusterRef } from '../aws/services/elasticache/model.ts';
-import type { Content } from '../aws/services/s3.ts';
+import type { CacheDataPlane, ClusterRef } from '../aws/services/elasticache/model.ts';
+import type { ObjectContent } from '../aws/services/s3.ts';
 import type { RedisEndpoint } from './endpoints.ts';
 import type { RedisNode } from './redis-node.ts';
 import { RedisServerUnusable } from './server.ts';
@@ -9,21 +9,21 @@ import { RedisServerUnusable } from './server.ts';
  * Manages replication between the servers in all Regions. The implementation depends on whether cluster mode is
  * enabled.
  */
-export interface Replication extends Pick<Backing, 'promote' | 'demote'> {
+export interface Replication extends Pick<CacheDataPlane, 'promote' | 'demote'> {
   /** Starts every server and resolves once all replicas are in sync. */
-  readonly start: (beginning: Beginning) => Promise<void>;
+  readonly start: (initialState: InitialRedisState) => Promise<void>;
 }
 
 /** The initial state of the servers. */
-export interface Beginning {
+export interface InitialRedisState {
   readonly primary: ClusterRef;
   /** Seed keys, which are stored before anything else happens. */
   readonly content?: Readonly<Record<string, string>>;
   /** Initial data from server snapshots, with one dump per shard. */
-  readonly data?: readonly Content[];
+  readonly data?: readonly ObjectContent[];
 }
 
-export const regionsOf = (endpoints: readonly RedisEndpoint[]): readonly string[] => [
+export const listEndpointRegions = (endpoints: readonly RedisEndpoint[]): readonly string[] => [
   ...new Set(endpoints.map(({ region }) => region)),
 ];
 
@@ -34,9 +34,9 @@ export const allStarted = async <T>(starts: readonly Promise<T>[]): Promise<T[]>
 };
 
 /** Polls every 25 ms in real time. Throws `RedisServerUnusable` with `failure` after 20 s. */
-export const until = async (holds: () => Promise<boolean>, failure: string): Promise<void> => {
+export const waitForServers = async (condition: () => Promise<boolean>, failure: string): Promise<void> => {
   const deadline = performance.now() + 20_000;
-  while (!(await holds())) {
+  while (!(await condition())) {
     if (performance.now() > deadline) throw new RedisServerUnusable(failure);
     await wait(25);
   }
@@ -45,9 +45,9 @@ export const until = async (holds: () => Promise<boolean>, failure: string): Pro
 export const isMaster = async (node: RedisNode): Promise<boolean> => (await node.replication('role')) === 'master';
 
 /** Waits until every replica among these nodes has synced. */
-export const inSync = async (nodes: Iterable<RedisNode>): Promise<void> => {
+export const waitForSync = async (nodes: Iterable<RedisNode>): Promise<void> => {
   for (const node of nodes)
-    await until(
+    await waitForServers(
       async () => (await isMaster(node)) || (await node.replication('master_link_status')) === 'up',
       `${node.id} did not finish its initial sync`,
     );

@@ -33,7 +33,7 @@ export class RedisServerUnusable extends Error {
 }
 
 /** The credentials that a cache requires. */
-export interface Login {
+export interface ServerCredentials {
   /** The default user's password, equivalent to an AUTH token. */
   readonly password: string;
   /** A user that authenticates with an IAM token. The server cannot verify these tokens, so it accepts any. */
@@ -42,7 +42,7 @@ export interface Login {
 
 interface ServerConfig {
   /** Undefined disables authentication. */
-  readonly login: Login | undefined;
+  readonly login: ServerCredentials | undefined;
   readonly folder: string;
   readonly socket: string;
   readonly password: string;
@@ -120,7 +120,7 @@ const restrictedFor = ({
   ...(isServerless ? restrictedInServerless : []),
 ];
 
-const rightsWithout = (commands: readonly string[]): string =>
+const aclRulesWithout = (commands: readonly string[]): string =>
   `~* &* +@all ${commands.map((name) => `-${name}`).join(' ')} +acl|whoami`;
 
 /**
@@ -144,8 +144,8 @@ export const serverConfig = ({ folder, socket, password, follows, timestamps, lo
     'replica-read-only yes',
     ...(timestamps ? ['enable-debug-command local'] : []),
     'replica-serve-stale-data yes',
-    ...Object.entries(usersOf(login)).map(
-      ([user, password]) => `user ${user} on ${password} ${rightsWithout(restrictedFor(mode))}`,
+    ...Object.entries(getAclUsers(login)).map(
+      ([user, password]) => `user ${user} on ${password} ${aclRulesWithout(restrictedFor(mode))}`,
     ),
     `user ${controlUser} on >${password} ~* &* +@all`,
     `masteruser ${controlUser}`,
@@ -154,7 +154,7 @@ export const serverConfig = ({ folder, socket, password, follows, timestamps, lo
     ...(mode.cluster ?? []),
   ].join('\n')}\n`;
 
-const usersOf = (login: Login | undefined): Readonly<Record<string, string>> => ({
+const getAclUsers = (login: ServerCredentials | undefined): Readonly<Record<string, string>> => ({
   default: login ? `>${login.password}` : 'nopass',
   ...(login?.iamUser && { [login.iamUser]: 'nopass' }),
 });

@@ -24,8 +24,8 @@ export const serverlessInfo = (host: string, section = 'default'): string => {
 export const withServerlessInfo = (server: Socket, host: string): Socket => {
   const write = server.write.bind(server);
   const echo = (_: string, section: string | undefined): string => {
-    const answer = serverlessInfo(host, section);
-    return `*2\r\n$4\r\nECHO\r\n$${answer.length}\r\n${answer}\r\n`;
+    const response = serverlessInfo(host, section);
+    return `*2\r\n$4\r\nECHO\r\n$${response.length}\r\n${response}\r\n`;
   };
   server.write = (chunk: Buffer): boolean => write(chunk.toString('latin1').replace(infoCommand, echo), 'latin1');
   return server;

@@ -1,6 +1,6 @@
 import { ExecutionError, StateMachine, type StateMachineDefinition } from 'aws-local-stepfunctions';
 import type { State, WorkflowPorts } from './definition.ts';
-import type { Progress, Trail } from './events.ts';
+import type { EventChain, Progress } from './events.ts';
 import { StateFailure } from './failure.ts';
 
 /** The work that a state performs between `Parameters` and `ResultSelector`. */
@@ -23,7 +23,7 @@ const noTimeoutSeconds = 2_000_000;
  * `OutputPath` and intrinsic functions. With `perform`, the state becomes a Task that calls `perform`. Rejects with
  * `StateFailure` or with the error from `perform`.
  */
-export const flow = async (
+export const runDataflow = async (
   fields: Readonly<Record<string, unknown>>,
   input: Json,
   options: { readonly context: Json; readonly perform?: Perform },
@@ -35,26 +35,33 @@ export const flow = async (
 };
 
 /** Resolves a payload template against a state's input. */
-export const template = (parameters: Readonly<Record<string, unknown>>, input: Json, context: Json): Promise<Json> =>
-  flow({ Type: 'Pass', Parameters: parameters }, input, { context });
+export const resolvePayloadTemplate = (
+  parameters: Readonly<Record<string, unknown>>,
+  input: Json,
+  context: Json,
+): Promise<Json> => runDataflow({ Type: 'Pass', Parameters: parameters }, input, { context });
 
 /** Evaluates a Choice state. Returns the name and input of the chosen state. */
-export const choose = async (state: State, input: Json, context: Json): Promise<{ next: string; output: Json }> => {
-  const targets = [...list(state.Choices), { Next: state.Default }].map(({ Next }) => String(Next));
-  const marks = targets.map((next) => [
+export const evaluateChoice = async (
+  state: State,
+  input: Json,
+  context: Json,
+): Promise<{ next: string; output: Json }> => {
+  const targets = [...asArray(state.Choices), { Next: state.Default }].map(({ Next }) => String(Next));
+  const markerStates = targets.map((next) => [
     `to ${next}`,
     { Type: 'Pass', Parameters: { next, 'output.$': '$' }, End: true },
   ]);
-  const rules = list(state.Choices).map((rule) => ({ ...rule, Next: `to ${rule.Next}` }));
+  const rules = asArray(state.Choices).map((rule) => ({ ...rule, Next: `to ${rule.Next}` }));
   const fallback = state.Default === undefined ? {} : { Default: `to ${state.Default}` };
   const only = { ...state, Choices: rules, ...fallback };
 
-  const chosen = await run({ only, ...Object.fromEntries(marks) }, input, { context });
+  const chosen = await run({ only, ...Object.fromEntries(markerStates) }, input, { context });
   if (chosen === null || typeof chosen !== 'object' || !('next' in chosen)) throw new TypeError('no state was chosen');
   return { next: String(chosen.next), output: chosen.output ?? null };
 };
 
-const list = (value: unknown): Record<string, unknown>[] => (Array.isArray(value) ? value : []);
+const asArray = (value: unknown): Record<string, unknown>[] => (Array.isArray(value) ? value : []);
 
 const run = async (
   states: Readonly<Record<string, unknown>>,
@@ -71,11 +78,11 @@ const run = async (
   try {
     return (await machine.run(input as never, { context: { [contextName]: context }, overrides }).result) as Json;
   } catch (error) {
-    throw failureOf(error);
+    throw toStateFailure(error);
   }
 };
 
-const failureOf = (error: unknown): unknown => {
+const toStateFailure = (error: unknown): unknown => {
   const cause = error instanceof ExecutionError ? error.cause : error;
   if (!(cause instanceof Error) || !cause.name.startsWith('States.')) return cause;
   return new StateFailure(cause.name, cause.message === cause.name ? undefined : cause.message);
@@ -103,7 +110,7 @@ export interface Scope {
   readonly context: { readonly [key: string]: Json };
   /** Aborts with the reason if the sequence ends early. */
   readonly signal: AbortSignal;
-  readonly trail: Trail;
+  readonly trail: EventChain;
 }
 
 /** One visit to a state, with its context object. */
@@ -126,4 +133,4 @@ export const parseJson = (text: string): Json => JSON.parse(text);
 /** Step Functions limits each input, output or result to 262,144 bytes of UTF-8 (Step Functions quotas). */
 export const maximumPayloadBytes = 262_144;
 
-export const tooLarge = (text: string): boolean => Buffer.byteLength(text) > maximumPayloadBytes;
+export const exceedsPayloadLimit = (text: string): boolean => Buffer.byteLength(text) > maximumPayloadBytes;

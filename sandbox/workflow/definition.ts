@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Clock } from '../clock.ts';
 import type { TaskTokens } from './tokens.ts';
-import { problemsOf } from './validate.ts';
+import { findDefinitionProblems } from './validate.ts';
 
 const Retrier = z.looseObject({
   ErrorEquals: z.array(z.string()),
@@ -49,13 +49,13 @@ class InvalidDefinition extends Error {
 }
 
 /** Caches parsed definitions by their text. */
-const read = new Map<string, Definition>();
+const cache = new Map<string, Definition>();
 
 /** Parses an ASL definition (JSONPath). Throws `InvalidDefinition`. */
 export const parseDefinition = (text: string): Definition => {
-  const known = read.get(text) ?? readDefinition(text);
-  read.set(text, known);
-  return known;
+  const definition = cache.get(text) ?? readDefinition(text);
+  cache.set(text, definition);
+  return definition;
 };
 
 const readDefinition = (text: string): Definition => {
@@ -63,7 +63,7 @@ const readDefinition = (text: string): Definition => {
   if (hasJsonata(text))
     throw new InvalidDefinition('the sandbox only runs JSONPath definitions, but this one uses JSONata');
 
-  const problems = problemsOf(text);
+  const problems = findDefinitionProblems(text);
   if (problems !== undefined) throw new InvalidDefinition(problems);
 
   const parsed = Definition.safeParse(json);

@@ -24,7 +24,7 @@ export class EventLog {
 }
 
 /** The event chain of one branch, in which each event refers to the previous one. */
-export class Trail {
+export class EventChain {
   readonly #log: EventLog;
   #last: number;
 
@@ -43,8 +43,8 @@ export class Trail {
   }
 
   /** Starts a separate chain from the latest event. */
-  fork(): Trail {
-    return new Trail(this.#log, this.#last);
+  fork(): EventChain {
+    return new EventChain(this.#log, this.#last);
   }
 }
 

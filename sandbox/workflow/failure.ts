@@ -46,11 +46,11 @@ export class ExecutionEnd extends Error {
 }
 
 /** `States.ALL` and `States.TaskFailed` never match these (Step Functions: "Handling errors", error names). */
-const terminal = new Set(['States.DataLimitExceeded', 'States.Runtime']);
+const terminalErrors = new Set(['States.DataLimitExceeded', 'States.Runtime']);
 
 const matches = (names: readonly string[], { error }: StateFailure, type: State['Type']): boolean => {
   if (error !== undefined && error !== 'States.Runtime' && names.includes(error)) return true;
-  if (error !== undefined && terminal.has(error)) return false;
+  if (error !== undefined && terminalErrors.has(error)) return false;
   if (names.includes('States.ALL')) return true;
   return type === 'Task' && error !== 'States.Timeout' && names.includes('States.TaskFailed');
 };

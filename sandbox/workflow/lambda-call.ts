@@ -17,17 +17,17 @@ export interface TaskCall {
   readonly parameters: string;
 }
 
-const publication = /^arn:aws[\w-]*:states:::sns:publish$/;
-const integration = /^arn:aws[\w-]*:states:::lambda:invoke(?<waits>\.waitForTaskToken)?$/;
+const snsPublishPattern = /^arn:aws[\w-]*:states:::sns:publish$/;
+const lambdaInvokePattern = /^arn:aws[\w-]*:states:::lambda:invoke(?<waits>\.waitForTaskToken)?$/;
 
 /** Reads `Resource` and the effective `Parameters` of a Task. */
 export const readCall = (resource: string, task: Json): TaskCall => {
   const parameters = JSON.stringify(task);
-  if (publication.test(resource)) {
+  if (snsPublishPattern.test(resource)) {
     const call = { resource, functionName: '', payload: parameters, optimized: true, waits: false, parameters };
     return { service: 'sns', ...call };
   }
-  const optimized = integration.exec(resource);
+  const optimized = lambdaInvokePattern.exec(resource);
   const waits = optimized?.groups?.waits !== undefined;
   if (!optimized) {
     if (!/^arn:aws[\w-]*:lambda:/.test(resource))
@@ -89,10 +89,10 @@ const readError = (payload: string): Json => {
  * Converts a Lambda or IAM error to the exception name from the AWS SDK for Java, which Step Functions uses. A code
  * that is not a modelled Lambda exception, such as AccessDeniedException, becomes `Lambda.AWSLambdaException`.
  */
-export const refusal = (reason: unknown): unknown => {
+export const toInvokeFailure = (reason: unknown): unknown => {
   if (!(reason instanceof AwsError)) return reason;
   const { code, message, status } = reason;
-  const error = modelled.has(code) ? `Lambda.${code}` : 'Lambda.AWSLambdaException';
+  const error = modelledExceptions.has(code) ? `Lambda.${code}` : 'Lambda.AWSLambdaException';
   return new StateFailure(
     error,
     clip(
@@ -101,7 +101,7 @@ export const refusal = (reason: unknown): unknown => {
   );
 };
 
-const modelled = new Set([
+const modelledExceptions = new Set([
   'TooManyRequestsException',
   'ServiceException',
   'ResourceNotFoundException',

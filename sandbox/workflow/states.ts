@@ -1,10 +1,18 @@
 import type { HistoryEventType } from '@aws-sdk/client-sfn';
-import { choose, flow, type Json, type Scope, template, tooLarge, type Visit } from './dataflow.ts';
+import {
+  evaluateChoice,
+  exceedsPayloadLimit,
+  type Json,
+  resolvePayloadTemplate,
+  runDataflow,
+  type Scope,
+  type Visit,
+} from './dataflow.ts';
 import type { Branch, State } from './definition.ts';
 import { Progress } from './events.ts';
 import { Attempts, catcherFor, dataLimitExceeded, ExecutionEnd, StateFailure } from './failure.ts';
 import { runTask } from './task.ts';
-import { pause, runWait, until } from './tokens.ts';
+import { pause, raceWithAbort, runWait } from './tokens.ts';
 
 /** The transition out of a state. Without `next`, the sequence ends. */
 interface Step {
@@ -27,7 +35,7 @@ export const runStates = async (sequence: Branch, input: Json, scope: Scope, pro
     if (!state) throw new StateFailure('States.Runtime', `there is no state named ${step.next}`);
     progress.enter(step.next, step.output, { resumed });
     resumed = false;
-    await until(scope.ports.alive(), scope.signal);
+    await raceWithAbort(scope.ports.alive(), scope.signal);
     step = await visit(state, { name: step.next, input: step.output, scope, progress });
   }
   progress.end(step.output);
@@ -43,7 +51,7 @@ const visit = async (state: State, { name, input, scope, progress }: Omit<Visit,
   const step = await attempt(state, { name, input, scope, progress, entered, attempts });
 
   const output = JSON.stringify(step.output);
-  if (tooLarge(output)) throw dataLimitExceeded(name);
+  if (exceedsPayloadLimit(output)) throw dataLimitExceeded(name);
   scope.trail.add(eventType(state, 'Exited'), { stateExitedEventDetails: { name, output } });
   scope.ports.onState?.({ name, type: state.Type, at: 'exited', ...(step.caught && { caught: true }) });
   return step;
@@ -54,30 +62,30 @@ interface Attempt extends Omit<Visit, 'context'> {
   readonly attempts: Attempts;
 }
 
-const attempt = async (state: State, tried: Attempt): Promise<Step> => {
-  const { name, input, scope, progress, attempts } = tried;
-  const context = contextOf(tried);
+const attempt = async (state: State, current: Attempt): Promise<Step> => {
+  const { name, input, scope, progress, attempts } = current;
+  const context = buildContext(current);
   try {
     return await perform(state, { name, input, scope, progress, context });
   } catch (reason) {
     if (scope.signal.aborted) throw scope.signal.reason;
-    await until(scope.ports.alive(), scope.signal);
+    await raceWithAbort(scope.ports.alive(), scope.signal);
     const failure = asFailure(reason, { name, entered: scope.trail });
 
     const seconds = attempts.delaySeconds(state, failure, scope.ports.random);
-    if (seconds === undefined) return await caught(state, failure, { name, input, scope, progress, context });
+    if (seconds === undefined) return await applyCatcher(state, failure, { name, input, scope, progress, context });
     await pause(scope.ports.clock, seconds * 1_000, scope.signal);
     progress.forgetBranches();
-    return await attempt(state, tried);
+    return await attempt(state, current);
   }
 };
 
-const caught = async (state: State, failure: StateFailure, { input, context }: Visit): Promise<Step> => {
+const applyCatcher = async (state: State, failure: StateFailure, { input, context }: Visit): Promise<Step> => {
   const catcher = catcherFor(state, failure);
   if (!catcher) throw failure;
 
   const Result = { Error: failure.error ?? 'States.Runtime', Cause: failure.text ?? '' };
-  const output = await flow({ Type: 'Pass', Result, ResultPath: catcher.ResultPath }, input, { context });
+  const output = await runDataflow({ Type: 'Pass', Result, ResultPath: catcher.ResultPath }, input, { context });
   return { next: catcher.Next, output, caught: true };
 };
 
@@ -85,7 +93,7 @@ const perform = async (state: State, visit: Visit): Promise<Step> => {
   const { input, context } = visit;
   switch (state.Type) {
     case 'Choice':
-      return await choose(state, input, context);
+      return await evaluateChoice(state, input, context);
     case 'Fail':
       throw await declaredFailure(state, visit);
     case 'Task':
@@ -96,15 +104,15 @@ const perform = async (state: State, visit: Visit): Promise<Step> => {
       return { next: state.Next, output: await runBranches(state, visit) };
     case 'Pass':
     case 'Succeed':
-      return { next: state.Next, output: await flow(state, input, { context }) };
+      return { next: state.Next, output: await runDataflow(state, input, { context }) };
   }
 };
 
 const declaredFailure = async (state: State, { input, context }: Visit): Promise<StateFailure> => {
   const { Error: error, ErrorPath, Cause: cause, CausePath } = state;
   const names = { error, cause, 'error.$': ErrorPath, 'cause.$': CausePath };
-  const read = await template(names, input, context);
-  const text = (key: string) => (isObject(read) && read[key] !== undefined ? String(read[key]) : undefined);
+  const resolved = await resolvePayloadTemplate(names, input, context);
+  const text = (key: string) => (isObject(resolved) && resolved[key] !== undefined ? String(resolved[key]) : undefined);
   return new StateFailure(text('error'), text('cause'));
 };
 
@@ -112,7 +120,7 @@ const isObject = (value: Json): value is { readonly [key: string]: Json } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Builds `$$`, as described in "Accessing execution data from the Context object in Step Functions". */
-const contextOf = ({ name, scope, entered, attempts }: Attempt): Visit['context'] => ({
+const buildContext = ({ name, scope, entered, attempts }: Attempt): Visit['context'] => ({
   ...scope.context,
   State: { Name: name, EnteredTime: entered, RetryCount: attempts.count },
   Task: { Token: scope.ports.tokens.create() },
@@ -122,13 +130,13 @@ const asFailure = (reason: unknown, { name, entered }: { name: string; entered: 
   if (reason instanceof StateFailure && (reason.error !== 'States.Runtime' || reason.text?.startsWith('An error')))
     return reason;
   const text = reason instanceof StateFailure ? (reason.text ?? '') : String(reason);
-  const where = `An error occurred while executing the state '${name}' (entered at the event id #${entered.last}).`;
-  return new StateFailure('States.Runtime', `${where} ${text}`);
+  const prefix = `An error occurred while executing the state '${name}' (entered at the event id #${entered.last}).`;
+  return new StateFailure('States.Runtime', `${prefix} ${text}`);
 };
 
 /** Every state type has `<Type>StateEntered`. A Fail state is never exited. */
-const eventType = (state: State, what: 'Entered' | 'Exited'): HistoryEventType =>
-  state.Type === 'Fail' ? 'FailStateEntered' : `${state.Type}State${what}`;
+const eventType = (state: State, phase: 'Entered' | 'Exited'): HistoryEventType =>
+  state.Type === 'Fail' ? 'FailStateEntered' : `${state.Type}State${phase}`;
 
 /**
  * Runs a Parallel state. The first branch to fail aborts the others, regardless of what they are waiting for. A redrive
@@ -159,7 +167,7 @@ const runBranches = async (state: State, { input, context, scope, progress }: Vi
     }
   };
   try {
-    const output = await flow({ ...fields, Type: 'Task' }, input, { context, perform });
+    const output = await runDataflow({ ...fields, Type: 'Task' }, input, { context, perform });
     scope.trail.add('ParallelStateSucceeded');
     return output;
   } catch (failure) {

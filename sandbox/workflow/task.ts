@@ -1,10 +1,10 @@
 import { AwsError } from '../aws/service.ts';
-import { flow, type Json, parseJson, tooLarge, type Visit } from './dataflow.ts';
+import { exceedsPayloadLimit, type Json, parseJson, runDataflow, type Visit } from './dataflow.ts';
 import type { State, WorkflowPorts } from './definition.ts';
 import { type TaskEventWriter, taskEventWriter } from './events.ts';
 import { dataLimitExceeded, heartbeatMissed, StateFailure, timedOut } from './failure.ts';
-import { functionFailure, readCall, readResult, refusal, type TaskCall, wrapResult } from './lambda-call.ts';
-import { orAbort, until } from './tokens.ts';
+import { functionFailure, readCall, readResult, type TaskCall, toInvokeFailure, wrapResult } from './lambda-call.ts';
+import { createAbortablePromise, raceWithAbort } from './tokens.ts';
 
 /**
  * Runs a Task state by invoking its function. With `.waitForTaskToken`, it then waits for a callback with the token.
@@ -18,34 +18,37 @@ export const runTask = async (state: State, visit: Visit): Promise<Json> => {
     heartbeat: HeartbeatSeconds,
     'heartbeat.$': HeartbeatSecondsPath,
   };
-  const perform = (read: Json) => performTask(state.Resource ?? '', new Map(Object.entries(read ?? {})), visit);
-  return await flow({ ...fields, Parameters: wrapped }, visit.input, { context: visit.context, perform });
+  const perform = (resolved: Json) => performTask(state.Resource ?? '', new Map(Object.entries(resolved ?? {})), visit);
+  return await runDataflow({ ...fields, Parameters: wrapped }, visit.input, { context: visit.context, perform });
 };
 
-const performTask = async (resource: string, read: ReadonlyMap<string, Json>, visit: Visit): Promise<Json> => {
-  const limits = { timeout: positive(read.get('timeout')), heartbeat: positive(read.get('heartbeat')) };
-  const call = readCall(resource, read.get('task') ?? null);
-  if (tooLarge(call.payload)) throw dataLimitExceeded(visit.name);
+const performTask = async (resource: string, resolved: ReadonlyMap<string, Json>, visit: Visit): Promise<Json> => {
+  const limits = {
+    timeout: parsePositiveSeconds(resolved.get('timeout')),
+    heartbeat: parsePositiveSeconds(resolved.get('heartbeat')),
+  };
+  const call = readCall(resource, resolved.get('task') ?? null);
+  if (exceedsPayloadLimit(call.payload)) throw dataLimitExceeded(visit.name);
 
-  const tell = taskEventWriter(call, visit.scope);
-  tell.scheduled(limits);
+  const events = taskEventWriter(call, visit.scope);
+  events.scheduled(limits);
   const deadlines = new Deadlines(visit, limits);
   try {
-    const output = await until(work(call, visit, { tell, deadlines }), deadlines.signal);
+    const output = await raceWithAbort(executeCall(call, visit, { tell: events, deadlines }), deadlines.signal);
     const text = JSON.stringify(output);
-    if (tooLarge(text)) throw dataLimitExceeded(visit.name);
-    tell.succeeded(text);
+    if (exceedsPayloadLimit(text)) throw dataLimitExceeded(visit.name);
+    events.succeeded(text);
     return output;
   } catch (reason) {
-    if (visit.scope.signal.aborted) tell.aborted();
-    else if (reason instanceof StateFailure) tell.failed(reason);
+    if (visit.scope.signal.aborted) events.aborted();
+    else if (reason instanceof StateFailure) events.failed(reason);
     throw reason;
   } finally {
     deadlines.end();
   }
 };
 
-const positive = (seconds: Json | undefined): number | undefined => {
+const parsePositiveSeconds = (seconds: Json | undefined): number | undefined => {
   if (seconds === undefined) return undefined;
   if (typeof seconds === 'number' && Number.isInteger(seconds) && seconds > 0) return seconds;
   throw new StateFailure(
@@ -54,28 +57,32 @@ const positive = (seconds: Json | undefined): number | undefined => {
   );
 };
 
-interface Work {
+interface AttemptContext {
   readonly tell: TaskEventWriter;
   readonly deadlines: Deadlines;
 }
 
-const work = async (call: TaskCall, { scope, context }: Visit, { tell, deadlines }: Work): Promise<Json> => {
-  const token = call.waits ? tokenOf(context) : undefined;
-  const answer = token === undefined ? undefined : answerTo(token, scope, deadlines);
-  answer?.catch(() => {});
+const executeCall = async (
+  call: TaskCall,
+  { scope, context }: Visit,
+  { tell: events, deadlines }: AttemptContext,
+): Promise<Json> => {
+  const token = call.waits ? getTaskToken(context) : undefined;
+  const callback = token === undefined ? undefined : waitForCallback(token, scope, deadlines);
+  callback?.catch(() => {});
 
   const { functionName, payload } = call;
-  tell.started();
+  events.started();
   const { region, roleArn } = scope;
   if (call.service === 'sns') return parseJson(await publish(scope.ports, { region, roleArn, message: payload }));
   const result = await scope.ports
     .invoke({ functionName, payload, region, roleArn })
-    .catch((error: unknown) => Promise.reject(refusal(error)));
+    .catch((error: unknown) => Promise.reject(toInvokeFailure(error)));
   if (result.functionError) throw functionFailure(result.payload);
 
-  if (answer) {
-    tell.submitted(JSON.stringify(wrapResult(result)));
-    return await answer;
+  if (callback) {
+    events.submitted(JSON.stringify(wrapResult(result)));
+    return await callback;
   }
   return call.optimized ? wrapResult(result) : readResult(result);
 };
@@ -92,11 +99,12 @@ const publish = async (
   }
 };
 
-const tokenOf = (context: Visit['context']): string => String(new Map(Object.entries(context.Task ?? {})).get('Token'));
+const getTaskToken = (context: Visit['context']): string =>
+  String(new Map(Object.entries(context.Task ?? {})).get('Token'));
 
 /** The callback can arrive before the function that received the token has returned. */
-const answerTo = (token: string, scope: Visit['scope'], deadlines: Deadlines): Promise<Json> =>
-  orAbort(deadlines.over, (resolve, reject) => {
+const waitForCallback = (token: string, scope: Visit['scope'], deadlines: Deadlines): Promise<Json> =>
+  createAbortablePromise(deadlines.over, (resolve, reject) => {
     const close = scope.ports.tokens.open(token, {
       stateMachineArn: scope.stateMachineArn,
       succeed: (output) => {

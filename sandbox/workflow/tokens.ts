@@ -1,6 +1,6 @@
 import { AwsError } from '../aws/service.ts';
 import type { Clock } from '../clock.ts';
-import { flow, type Json, parseJson, tooLarge, type Visit } from './dataflow.ts';
+import { exceedsPayloadLimit, type Json, parseJson, runDataflow, type Visit } from './dataflow.ts';
 import type { State } from './definition.ts';
 import { StateFailure } from './failure.ts';
 
@@ -12,7 +12,7 @@ interface WaitingTask {
   readonly heartbeat: () => void;
 }
 
-const gone = () => new AwsError('TaskTimedOut', "Task Timed Out: 'Provided task does not exist anymore'");
+const taskTimedOutError = () => new AwsError('TaskTimedOut', "Task Timed Out: 'Provided task does not exist anymore'");
 
 /** The task tokens of one Region. A token can complete its task once, and is invalid afterwards. */
 export class TaskTokens {
@@ -46,7 +46,8 @@ export class TaskTokens {
 
   succeed(token: string, output: string): void {
     const task = this.#find(token);
-    if (tooLarge(output)) throw new AwsError('InvalidOutput', "Invalid Output: 'Output exceeds the maximum size'");
+    if (exceedsPayloadLimit(output))
+      throw new AwsError('InvalidOutput', "Invalid Output: 'Output exceeds the maximum size'");
     task.succeed(readOutput(output));
   }
 
@@ -61,7 +62,7 @@ export class TaskTokens {
   #find(token: string): WaitingTask {
     const task = this.#waiting.get(token);
     if (task) return task;
-    if (this.#ended.has(token)) throw gone();
+    if (this.#ended.has(token)) throw taskTimedOutError();
     if (/^AQC[A-Za-z0-9+/=]{40,}$/.test(token))
       throw new AwsError('TaskDoesNotExist', "Task Does Not Exist: 'Provided task does not exist'");
     throw new AwsError('InvalidToken', "Invalid Token: 'Invalid token'");
@@ -86,12 +87,12 @@ export const runWait = async (state: State, { input, context, scope }: Visit): P
     timestamp: Timestamp,
     'timestamp.$': TimestampPath,
   };
-  const perform = async (read: Json): Promise<Json> => {
-    const fields = new Map(Object.entries(read ?? {}));
+  const perform = async (resolved: Json): Promise<Json> => {
+    const fields = new Map(Object.entries(resolved ?? {}));
     await pause(scope.ports.clock, waitMs(fields, scope.ports.clock.now()), scope.signal);
     return fields.get('input') ?? null;
   };
-  return await flow({ Type: 'Task', InputPath, OutputPath, Parameters }, input, { context, perform });
+  return await runDataflow({ Type: 'Task', InputPath, OutputPath, Parameters }, input, { context, perform });
 };
 
 const waitMs = (fields: ReadonlyMap<string, Json>, now: number): number => {
@@ -103,11 +104,11 @@ const waitMs = (fields: ReadonlyMap<string, Json>, now: number): number => {
 
 /** Resolves after `ms` on the clock, or rejects with the signal's reason as soon as it aborts. */
 export const pause = (clock: Clock, ms: number, signal: AbortSignal): Promise<void> =>
-  orAbort(signal, (resolve) => clock.after(ms, () => resolve()));
+  createAbortablePromise(signal, (resolve) => clock.after(ms, () => resolve()));
 
 /** Settles with `promise`, or rejects with the signal's reason if it aborts first. */
-export const until = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T> =>
-  orAbort<T>(signal, (resolve, reject) => {
+export const raceWithAbort = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T> =>
+  createAbortablePromise<T>(signal, (resolve, reject) => {
     promise.then(resolve, reject);
     return () => {};
   });
@@ -116,7 +117,7 @@ export const until = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T> =
  * Creates a promise that `begin` settles. If the signal aborts first, the promise rejects with the signal's reason and
  * the function that `begin` returned is called.
  */
-export const orAbort = <T>(
+export const createAbortablePromise = <T>(
   signal: AbortSignal,
   begin: (resolve: (value: T) => void, reject: (reason: unknown) => void) => () => void,
 ): Promise<T> =>
@@ -127,12 +128,12 @@ export const orAbort = <T>(
       cancel();
       reject(signal.reason);
     };
-    const ended =
+    const withCleanup =
       <A>(settle: (value: A) => void) =>
       (value: A) => {
         signal.removeEventListener('abort', abort);
         settle(value);
       };
-    const cancel = begin(ended(resolve), ended(reject));
+    const cancel = begin(withCleanup(resolve), withCleanup(reject));
     signal.addEventListener('abort', abort, { once: true });
   });

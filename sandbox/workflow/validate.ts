@@ -12,7 +12,7 @@ const folder = join(import.meta.dirname, '../../.sandbox/valid-definitions');
 const valid = new Set<string>();
 
 /** Validates a definition against the ASL schema. Returns the problems, or undefined if it is valid. */
-export const problemsOf = (text: string): string | undefined => {
+export const findDefinitionProblems = (text: string): string | undefined => {
   // Definitions only differ between Regions in their ARNs, which are not validated.
   const withoutArns = text.replace(/("(?:Resource|FunctionName|TopicArn)":\s*"arn:)[\w:.-]+"/g, '$1"');
   const file = join(folder, createHash('sha256').update(`${validator.version} ${withoutArns}`).digest('hex'));

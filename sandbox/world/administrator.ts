@@ -3,7 +3,7 @@ import type { Call, Principal, Service } from '../aws/service.ts';
 import type { DeployedResource, DeployedStack } from '../cloudformation.ts';
 import type { RoleCredentials } from '../lambda.ts';
 
-export interface Where {
+export interface RegionAndAccount {
   readonly region: string;
   readonly account: string;
 }
@@ -12,7 +12,7 @@ export interface Where {
 export const administratorCall = async (
   service: Service,
   operation: string,
-  { input, region, account }: Where & { readonly input: unknown },
+  { input, region, account }: RegionAndAccount & { readonly input: unknown },
 ): Promise<unknown> => {
   const run = service.operations[operation];
   if (!run) throw new Error(`the sandbox has no ${service.id}:${operation}`);
@@ -37,18 +37,21 @@ export const findDeployed = (
   stacks: readonly DeployedStack[],
   { type, region, name }: { type: string; region: string; name: string },
 ): DeployedResource => {
-  const there = stacks
+  const candidates = stacks
     .filter((stack) => stack.region === region)
     .flatMap(({ resources }) => resources.filter((resource) => resource.type === type));
-  const plain = name.replaceAll(/[^A-Za-z0-9]/g, '');
-  const named = there.filter(({ ref, attributes }) => ref === name || attributes?.Arn === name);
-  const exact = named.length > 0 ? named : there.filter(({ logicalId }) => constructOf(logicalId).endsWith(plain));
-  const shortest = exact.toSorted((a, b) => a.logicalId.length - b.logicalId.length)[0];
+  const constructId = name.replaceAll(/[^A-Za-z0-9]/g, '');
+  const byName = candidates.filter(({ ref, attributes }) => ref === name || attributes?.Arn === name);
+  const matches =
+    byName.length > 0 ? byName : candidates.filter(({ logicalId }) => stripHash(logicalId).endsWith(constructId));
+  const shortest = matches.toSorted((a, b) => a.logicalId.length - b.logicalId.length)[0];
   if (shortest) return shortest;
-  throw new RangeError(`no ${type} named ${name} in ${region}; there are ${there.map(({ ref }) => ref).join(', ')}`);
+  throw new RangeError(
+    `no ${type} named ${name} in ${region}; there are ${candidates.map(({ ref }) => ref).join(', ')}`,
+  );
 };
 
-const constructOf = (logicalId: string): string => logicalId.replace(/[0-9A-F]{8}$/, '');
+const stripHash = (logicalId: string): string => logicalId.replace(/[0-9A-F]{8}$/, '');
 
 /** Issues role credentials. The front end identifies a caller by the access key that signed the request. */
 export class Credentials {

@@ -32,7 +32,7 @@ interface AssemblyOptions {
 }
 
 /** The CDK's message when another CDK process is using the directory. That process may be writing the same assembly. */
-const anotherCdk = /Another CLI .* is currently/;
+const concurrentCdkMessage = /Another CLI .* is currently/;
 
 /**
  * Re-synthesises the assembly if it is missing or any of its inputs has changed. Returns its directory and whether it
@@ -43,28 +43,32 @@ export const freshAssembly = async (
 ): Promise<{ directory: string; synthesised: boolean }> => {
   const { root = join(import.meta.dirname, '../..'), synth = cdkSynth(root), patience = 120 } = options;
   const directory = join(root, options.directory ?? 'cdk.out');
-  const digest = digestOf(root);
-  const noted = join(directory, digestFile);
-  if (existsSync(join(directory, 'manifest.json')) && existsSync(noted) && readFileSync(noted, 'utf8') === digest)
+  const digest = hashInputs(root);
+  const digestPath = join(directory, digestFile);
+  if (
+    existsSync(join(directory, 'manifest.json')) &&
+    existsSync(digestPath) &&
+    readFileSync(digestPath, 'utf8') === digest
+  )
     return { directory, synthesised: false };
 
   const { status, output } = await synth(directory);
-  if (status !== 0 && anotherCdk.test(output) && patience > 0) {
+  if (status !== 0 && concurrentCdkMessage.test(output) && patience > 0) {
     await wait(500);
     return await freshAssembly({ ...options, patience: patience - 1 });
   }
   if (status !== 0) throw new SandboxError(`cdk synth failed:\n${output.trim()}`);
-  writeFileSync(noted, digest);
+  writeFileSync(digestPath, digest);
   return { directory, synthesised: true };
 };
 
-const digestOf = (root: string): string => {
+const hashInputs = (root: string): string => {
   const digest = createHash('sha256');
-  for (const { file, content } of filesOf(root)) digest.update(`${file}\0${content.length}\0`).update(content);
+  for (const { file, content } of readInputFiles(root)) digest.update(`${file}\0${content.length}\0`).update(content);
   return digest.digest('hex');
 };
 
-const filesOf = (root: string) =>
+const readInputFiles = (root: string) =>
   globSync(inputs, { cwd: root, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
@@ -75,7 +79,7 @@ const filesOf = (root: string) =>
  * An environment that disables CDK telemetry and hides credentials, so that the CDK does not look up the account in
  * AWS.
  */
-const offline = (): NodeJS.ProcessEnv => ({
+const offlineEnvironment = (): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(AWS|AMAZON)_/.test(name))),
   AWS_CONFIG_FILE: devNull,
   AWS_SHARED_CREDENTIALS_FILE: devNull,
@@ -90,7 +94,7 @@ const cdkSynth =
       const args = ['synth', '--quiet', '--no-notices', '--output', directory];
       // cdk.json calls `node`, which must be the binary that is running this process. The system's Node may not support
       // TypeScript.
-      const env = { ...offline(), PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
+      const env = { ...offlineEnvironment(), PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
       const cdk = spawn(join(root, 'node_modules/.bin/cdk'), args, {
         cwd: root,
         env,

@@ -1,9 +1,12 @@
 import type { CacheAccess } from '../../cli/aws/sandbox.ts';
 import type { Dns } from '../dns.ts';
-import type { DatastoreServers } from './redis-of-world.ts';
+import type { DatastoreServers } from './redis-servers.ts';
 
 /** Returns the details that an external program needs to connect to a datastore's caches by name. */
-export const cacheAccessOf = ({ clientOptions, names }: DatastoreServers, { host, port }: Dns): CacheAccess => ({
+export const getSandboxCacheAccess = (
+  { clientOptions, names }: DatastoreServers,
+  { host, port }: Dns,
+): CacheAccess => ({
   nameserver: `${host}:${port}`,
   addresses: Object.fromEntries(names()),
   ca: clientOptions.tls?.ca,

@@ -10,11 +10,11 @@ import type { Network } from '../network.ts';
 import { administratorCall, Credentials } from './administrator.ts';
 import type { PlannedDatastore } from './datastores.ts';
 import type { WorldOptions } from './options.ts';
-import type { WorldRedis } from './redis-of-world.ts';
+import type { WorldRedis } from './redis-servers.ts';
 import { createServices, type Services } from './services.ts';
 
 /** The dependencies shared by every part of a world. */
-export interface Base {
+export interface WorldDependencies {
   readonly options: WorldOptions;
   readonly config: Config;
   readonly account: string;
@@ -30,15 +30,15 @@ export interface Base {
  * few workers, almost every call is a cold start and steps time out.
  */
 const workersFor = ({ datastores, backups = {} }: Config): number => {
-  const further = (named: object): number => Math.max(0, Object.keys(named).length - 1);
-  return Math.min(8 + 16 * further(datastores) + 4 * further(backups), 64);
+  const countAdditional = (items: object): number => Math.max(0, Object.keys(items).length - 1);
+  return Math.min(8 + 16 * countAdditional(datastores) + 4 * countAdditional(backups), 64);
 };
 
 /**
  * Creates the functions, services and DNS resolvers, which depend on each other. Anything that does not exist yet is
  * passed as a function.
  */
-export const connectServices = (base: Base & { redis: WorldRedis; endpoint: () => string }) => {
+export const connectServices = (base: WorldDependencies & { redis: WorldRedis; endpoint: () => string }) => {
   const { clock, history, network, account, redis, endpoint, options } = base;
   const logs = createLogs({ clock, history, account });
   const credentials = new Credentials();
@@ -78,7 +78,7 @@ export interface Orchestrator {
    */
   readonly remove: () => Promise<void>;
   /** Redeploys the same assembly. */
-  readonly putBack: () => Promise<void>;
+  readonly redeploy: () => Promise<void>;
 }
 
 interface Dependencies {
@@ -90,11 +90,11 @@ interface Dependencies {
   readonly account: string;
 }
 
-export const orchestratorOf = ({ assembly, targets, stacks, ...rest }: Dependencies): Orchestrator => ({
+export const createOrchestratorControl = ({ assembly, targets, stacks, ...rest }: Dependencies): Orchestrator => ({
   remove: async () => {
     for (const stack of stacks) await removeStack(stack, rest);
   },
-  putBack: async () => void (await deployAssembly(assembly, targets)),
+  redeploy: async () => void (await deployAssembly(assembly, targets)),
 });
 
 const removeStack = async (

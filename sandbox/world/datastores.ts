@@ -4,13 +4,13 @@ import type { Access, Config } from '../../functions/contract/config.ts';
 import type { ClusterSpec } from '../aws/services/elasticache/model.ts';
 import { idPrefix } from '../aws/services/elasticache/names.ts';
 import type { ClusterRef } from '../aws/services/elasticache.ts';
-import type { Login } from '../redis.ts';
+import type { ServerCredentials } from '../redis.ts';
 import { administratorCall } from './administrator.ts';
-import type { Base } from './connect-services.ts';
+import type { WorldDependencies } from './connect-services.ts';
+import { configuredIamUsers, configuredSecrets, getServerCredentials } from './credentials.ts';
 import { plannedServices } from './ecs-services.ts';
-import { layoutOf } from './layouts.ts';
-import { loginOf, plannedSecrets, plannedUsers } from './logins.ts';
-import type { WorldRedis } from './redis-of-world.ts';
+import { getSandboxLayout } from './layouts.ts';
+import type { WorldRedis } from './redis-servers.ts';
 import type { Services } from './services.ts';
 
 /** The initial state of a configured datastore. */
@@ -24,16 +24,18 @@ export interface PlannedDatastore {
   readonly clusterMode: boolean;
   readonly tls: boolean;
   readonly authToken: boolean;
-  readonly login?: Login | undefined;
+  readonly login?: ServerCredentials | undefined;
 }
 
 /** One cluster in one Region. */
 export type PlannedCache = Omit<PlannedDatastore, 'globalReplicationGroupId'>;
 
 /** Lists all configured Regions in loopback address order: the members, the witness, then any others. */
-export const regionsOf = ({ regions, witness, datastores }: Config): readonly string[] => {
-  const alarmed = Object.values(datastores).flatMap(({ clientAlarms }) => clientAlarms.map(({ region }) => region));
-  return [...new Set([...regions, ...(witness === undefined ? [] : [witness]), ...alarmed])];
+export const listWorldRegions = ({ regions, witness, datastores }: Config): readonly string[] => {
+  const alarmRegions = Object.values(datastores).flatMap(({ clientAlarms }) =>
+    clientAlarms.map(({ region }) => region),
+  );
+  return [...new Set([...regions, ...(witness === undefined ? [] : [witness]), ...alarmRegions])];
 };
 
 /** Lists the configured datastores. The primary is the member whose Region matches the prefix of the global id. */
@@ -48,7 +50,7 @@ export const plannedDatastores = ({ regions, datastores }: Config): readonly Pla
     const primary = home ?? clusters[0];
     if (!primary) throw new RangeError(`datastore ${name} has no replication group in any Region`);
     const secondaries = clusters.filter((cluster) => cluster !== primary);
-    return { name, globalReplicationGroupId, primary, secondaries, clusterMode, ...protectionOf(access) };
+    return { name, globalReplicationGroupId, primary, secondaries, clusterMode, ...getSecuritySettings(access) };
   });
 
 /** Lists the backed-up caches that are not part of a Global Datastore, each in its home Region. */
@@ -58,7 +60,9 @@ export const plannedCaches = (config: Config): readonly PlannedCache[] => {
     ([name, { home, kind, replicationGroups, access, clusterMode = kind === 'serverless' }]) => {
       const id = replicationGroups[home];
       if (id === undefined || members.some((member) => member.region === home && member.id === id)) return [];
-      return [{ name, primary: { region: home, id }, secondaries: [], kind, clusterMode, ...protectionOf(access) }];
+      return [
+        { name, primary: { region: home, id }, secondaries: [], kind, clusterMode, ...getSecuritySettings(access) },
+      ];
     },
   );
 };
@@ -67,22 +71,22 @@ export const plannedCaches = (config: Config): readonly PlannedCache[] => {
  * Builds a cache's initial ElastiCache spec. A serverless cache has usage limits, and a user group instead of an AUTH
  * token.
  */
-export const specOf = (
+export const buildCacheSpec = (
   config: Config,
   { name, primary, kind, clusterMode, tls, authToken }: PlannedCache,
 ): ClusterSpec => {
-  const spec = { ...primary, tls, ...layoutOf({ kind, clusterMode }) };
+  const spec = { ...primary, tls, ...getSandboxLayout({ kind, clusterMode }) };
   if (kind !== 'serverless') return { ...spec, authToken };
   const { userGroups = [`${name}-users`] } = config.backups?.[name]?.restore[primary.region] ?? {};
-  return { ...spec, ...(authToken && { userGroups }), serverless: { CacheUsageLimits: playedLimits } };
+  return { ...spec, ...(authToken && { userGroups }), serverless: { CacheUsageLimits: simulatedLimits } };
 };
 
-const playedLimits = { DataStorage: { Maximum: 10, Unit: 'GB' }, ECPUPerSecond: { Maximum: 5000 } } as const;
+const simulatedLimits = { DataStorage: { Maximum: 10, Unit: 'GB' }, ECPUPerSecond: { Maximum: 5000 } } as const;
 
-const protectionOf = (access: Access) => ({
+const getSecuritySettings = (access: Access) => ({
   tls: access.tls,
   authToken: access.auth !== 'none',
-  login: loginOf(access),
+  login: getServerCredentials(access),
 });
 
 /** Lists the configured hosted zones. Each zone is named after the longest parent domain that all its names share. */
@@ -92,13 +96,15 @@ export const plannedZones = ({ datastores, backups = {} }: Config) => {
   );
   return [...Map.groupBy(configured, ({ zone }) => zone)].map(([id, all]) => {
     const hosts = all.flatMap(({ record, takeover }) => [record, takeover?.name ?? record]);
-    return { id, name: domainAbove(hosts[0] ?? '', hosts), private: true };
+    return { id, name: findParentDomain(hosts[0] ?? '', hosts), private: true };
   });
 };
 
-const domainAbove = (name: string, hosts: readonly string[]): string => {
+const findParentDomain = (name: string, hosts: readonly string[]): string => {
   const domain = name.slice(name.indexOf('.') + 1);
-  return domain === name || hosts.every((host) => host.endsWith(`.${domain}`)) ? domain : domainAbove(domain, hosts);
+  return domain === name || hosts.every((host) => host.endsWith(`.${domain}`))
+    ? domain
+    : findParentDomain(domain, hosts);
 };
 
 /**
@@ -134,10 +140,10 @@ export const clientErrors = (datastore: string) => ({
  * A port can be in use on just one loopback address, so this lists 127.0.0.1 plus the first endpoint and first node in
  * each of three Regions. Binding 0.0.0.0 would test all addresses together, but would expose the port to the network.
  */
-const usualAddresses = ['127.0.0.1', ...[1, 2, 3].flatMap((region) => [`127.0.${region}.1`, `127.0.${region}.11`])];
+const probeAddresses = ['127.0.0.1', ...[1, 2, 3].flatMap((region) => [`127.0.${region}.1`, `127.0.${region}.11`])];
 
 /** An address that does not exist on this system, as on macOS without an alias, counts as free. */
-const isTakenAt = (host: string, port: number): Promise<boolean> =>
+const isPortInUse = (host: string, port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const server = createServer().once('error', (error) => resolve(Object(error).code !== 'EADDRNOTAVAIL'));
     server.listen({ host, port }, () => server.close(() => resolve(false)));
@@ -153,7 +159,7 @@ let nextPort: number = Math.floor(Math.random() * 1000);
  */
 export const freePort = async (): Promise<number> => {
   const port = 10_240 + (process.pid % 22) * 1000 + (nextPort++ % 1000);
-  const taken = await Promise.all(usualAddresses.map((host) => isTakenAt(host, port)));
+  const taken = await Promise.all(probeAddresses.map((host) => isPortInUse(host, port)));
   return taken.includes(true) ? freePort() : port;
 };
 
@@ -163,10 +169,10 @@ export const freePort = async (): Promise<number> => {
  */
 export const populate = async (
   services: Services,
-  { config, account, datastores, redis }: Base & { redis: WorldRedis },
+  { config, account, datastores, redis }: WorldDependencies & { redis: WorldRedis },
 ): Promise<void> => {
   for (const { name, globalReplicationGroupId: id, primary, secondaries, tls, authToken, clusterMode } of datastores) {
-    const layout = redis.layout ?? layoutOf({ clusterMode });
+    const layout = redis.layout ?? getSandboxLayout({ clusterMode });
     const port = redis.of.get(name)?.port ?? 6379;
     for (const cluster of [primary, ...secondaries])
       services.elasticache.addReplicationGroup({ ...cluster, port, tls, authToken, ...layout });
@@ -174,12 +180,12 @@ export const populate = async (
   }
   for (const cache of plannedCaches(config))
     services.elasticache.addReplicationGroup({
-      ...specOf(config, cache),
+      ...buildCacheSpec(config, cache),
       port: redis.of.get(cache.name)?.port ?? 6379,
     });
-  for (const { region, arn, value } of plannedSecrets(config)) services.secretsmanager.putSecret(region, arn, value);
+  for (const { region, arn, value } of configuredSecrets(config)) services.secretsmanager.putSecret(region, arn, value);
   const { behaviour } = services.elasticache;
-  behaviour.users = [...new Set([...behaviour.users, ...plannedUsers(config)])];
+  behaviour.users = [...new Set([...behaviour.users, ...configuredIamUsers(config)])];
   for (const { secrets, ...ref } of plannedServices(config, redis.layout)) services.ecs.putService(ref, { secrets });
   for (const zone of plannedZones(config)) services.route53.createZone(zone);
   for (const { region, input } of plannedClientAlarms(config))

@@ -78,11 +78,11 @@ interface RoleDependencies {
  */
 export const roleInvoke =
   ({ lambda, authorize, history, account }: RoleDependencies) =>
-  async (asked: RoleInvocation): Promise<InvocationResult> => {
-    const { functionName, region, roleArn, payload, invocationType } = asked;
-    const arn = arnOf(functionName, { region, account });
+  async (request: RoleInvocation): Promise<InvocationResult> => {
+    const { functionName, region, roleArn, payload, invocationType } = request;
+    const arn = toFunctionArn(functionName, { region, account });
     const verdict = authorize({ kind: 'role', roleArn }, { action: 'lambda:InvokeFunction', resources: [arn] });
-    const note = (outcome: string): void =>
+    const recordCall = (outcome: string): void =>
       history.append({
         kind: 'call',
         region,
@@ -91,10 +91,10 @@ export const roleInvoke =
       });
 
     if (!verdict.allowed) {
-      note('AccessDeniedException');
-      const user = `arn:aws:sts::${account}:assumed-role/${roleArn.split('/').at(-1)}/${asked.session}`;
-      const sentence = `User: ${user} is not authorized to perform: lambda:InvokeFunction on resource: ${verdict.resource} ${verdict.reason}`;
-      throw new AwsError('AccessDeniedException', sentence, { status: 403 });
+      recordCall('AccessDeniedException');
+      const user = `arn:aws:sts::${account}:assumed-role/${roleArn.split('/').at(-1)}/${request.session}`;
+      const message = `User: ${user} is not authorized to perform: lambda:InvokeFunction on resource: ${verdict.resource} ${verdict.reason}`;
+      throw new AwsError('AccessDeniedException', message, { status: 403 });
     }
     try {
       const result = await lambda.invoke({
@@ -105,15 +105,15 @@ export const roleInvoke =
         from: region,
         callerRoleArn: roleArn,
       });
-      note('OK');
+      recordCall('OK');
       return result;
     } catch (error) {
-      note(error instanceof AwsError ? error.code : 'Failed');
+      recordCall(error instanceof AwsError ? error.code : 'Failed');
       throw error;
     }
   };
 
-const arnOf = (functionName: string, { region, account }: { region: string; account: string }): string =>
+const toFunctionArn = (functionName: string, { region, account }: { region: string; account: string }): string =>
   functionName.startsWith('arn:') ? functionName : `arn:aws:lambda:${region}:${account}:function:${functionName}`;
 
 export interface DeliveryQuality {
@@ -126,7 +126,7 @@ export interface DeliveryQuality {
  * Makes event delivery from AWS services less reliable. Delivery is normally at least once; `quality` adds losses,
  * duplicates and delays.
  */
-export const deliveringLambda = (
+export const withUnreliableDelivery = (
   lambda: LambdaRuntime,
   { clock, random, quality }: { clock: Clock; random: () => number; quality: DeliveryQuality },
 ): LambdaRuntime => ({

@@ -1,6 +1,6 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
-import { servicesIn } from '../../functions/contract/protected-caches.ts';
+import { listServicesInRegion } from '../../functions/contract/protected-caches.ts';
 import type { ServiceRef, ServiceSettings } from '../aws/services/ecs/model.ts';
 import { hasClusterMode } from './layouts.ts';
 
@@ -11,27 +11,27 @@ export interface PlannedService extends ServiceRef, Pick<ServiceSettings, 'secre
 }
 
 /** Returns the environment variable that contains a cache's host, such as `SESSIONS_HOST`. */
-export const hostVariable = (cache: string): string => `${prefixOf(cache)}_HOST`;
+export const hostVariable = (cache: string): string => `${toVariablePrefix(cache)}_HOST`;
 
-const prefixOf = (cache: string): string => cache.toUpperCase().replaceAll('-', '_');
+const toVariablePrefix = (cache: string): string => cache.toUpperCase().replaceAll('-', '_');
 
 /** With `clusterEnabled`, every cache has cluster mode enabled regardless of its configuration. */
 export const plannedServices = (
   config: Config,
   { clusterEnabled }: { readonly clusterEnabled?: boolean | undefined } = {},
 ): readonly PlannedService[] => {
-  const secretsOf = (cache: string): [string, string][] => {
+  const getSecrets = (cache: string): [string, string][] => {
     const isSharded = clusterEnabled || hasClusterMode(config.datastores[cache] ?? config.backups?.[cache]);
     return [
       [hostVariable(cache), names.plainParameter(cache, isSharded ? 'configuration' : 'primary')],
-      [`${prefixOf(cache)}_PORT`, names.plainParameter(cache, 'port')],
+      [`${toVariablePrefix(cache)}_PORT`, names.plainParameter(cache, 'port')],
     ];
   };
   return config.regions.flatMap((region) =>
-    servicesIn(config, region).map((listed) => ({
+    listServicesInRegion(config, region).map((listed) => ({
       region,
       ...listed,
-      secrets: Object.fromEntries(listed.caches.flatMap(secretsOf)),
+      secrets: Object.fromEntries(listed.caches.flatMap(getSecrets)),
     })),
   );
 };

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { SandboxError } from './options.ts';
 import type { World } from './world.ts';
@@ -10,18 +10,18 @@ import type { World } from './world.ts';
  */
 export const makeFirstBackups = async (world: World): Promise<void> => {
   const { elasticache, s3 } = world.services;
-  const usual = [{ ...elasticache.delays }, { ...s3.delays }];
+  const originalDelays = [{ ...elasticache.delays }, { ...s3.delays }];
   Object.assign(elasticache.delays, { snapshot: 0, exportSnapshot: 0, nextExportedFile: 0 });
   s3.delays.replication = 0;
   try {
     for (const [cache, { home, replicationGroups }] of Object.entries(world.config.backups ?? {})) {
       const manifest = await backUp(world, { cache, home });
-      const away = Object.keys(replicationGroups).find((region) => region !== home) ?? home;
-      if (manifest !== undefined) await untilCopied(world, { manifest, region: away });
+      const recoveryRegion = Object.keys(replicationGroups).find((region) => region !== home) ?? home;
+      if (manifest !== undefined) await waitForManifestCopy(world, { manifest, region: recoveryRegion });
     }
   } finally {
-    Object.assign(elasticache.delays, usual[0]);
-    Object.assign(s3.delays, usual[1]);
+    Object.assign(elasticache.delays, originalDelays[0]);
+    Object.assign(s3.delays, originalDelays[1]);
   }
 };
 
@@ -35,24 +35,27 @@ const backUp = async (world: World, { cache, home }: { cache: string; home: stri
   // Backdated by a minute, because backups are named by the minute and a backup that the user starts next needs a
   // different name.
   const startedAt = new Date(world.clock.now() - 60_000).toISOString();
-  const id = `arn:aws:states:${home}:${world.account}:execution:${namesIn(world.config).machine(names.backup)}:first`;
+  const id = `arn:aws:states:${home}:${world.account}:execution:${deploymentNames(world.config).machine(names.backup)}:first`;
   const backup = await call('OpenBackup', { request: { cache }, execution: { id, name: 'first', startedAt } });
   if (!backup.source) return undefined;
-  const isOver = async (step: string): Promise<unknown> => (await call(step, { state: { backup } })).isOver;
-  while (!(await isOver('TakeSnapshot'))) await wait(20);
-  while (!(await isOver('ExportSnapshot'))) {
+  const isStepDone = async (step: string): Promise<unknown> => (await call(step, { state: { backup } })).isOver;
+  while (!(await isStepDone('TakeSnapshot'))) await wait(20);
+  while (!(await isStepDone('ExportSnapshot'))) {
     await wait(20);
     // A serverless export only counts as complete one minute after its last file.
-    world.services.s3.backdate({ bucket: namesIn(world.config).backupBucket(home), key: String(backup.name) }, 60_000);
+    world.services.s3.backdate(
+      { bucket: deploymentNames(world.config).backupBucket(home), key: String(backup.name) },
+      60_000,
+    );
   }
   await call('WriteManifest', { state: { backup } });
   return `${backup.name}.json`;
 };
 
 /** Waits until S3 has replicated a manifest to the other Region. */
-export const untilCopied = async (
+export const waitForManifestCopy = async (
   { services, config }: World,
   { manifest, region }: { readonly manifest: string; readonly region: string },
 ): Promise<void> => {
-  while (!services.s3.read({ bucket: namesIn(config).copyBucket(region), key: manifest })) await wait(50);
+  while (!services.s3.read({ bucket: deploymentNames(config).copyBucket(region), key: manifest })) await wait(50);
 };

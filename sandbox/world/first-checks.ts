@@ -8,7 +8,7 @@ import type { World } from './world.ts';
  * Publishes one `Probe` check for the previous minute, as if the deployment were older. Otherwise the `probe-ran` alarm
  * pages before the first check, as it can after a deployment in AWS.
  */
-export const countFirstChecks = async ({
+export const seedProbeMetric = async ({
   config,
   clock,
   client,
@@ -35,26 +35,26 @@ export const watchCachesFirst = async ({ config, invoke }: World): Promise<void>
 };
 
 /** If a configuration never reaches that state, the sandbox starts anyway and its pages explain why. */
-const mostRounds = 20;
+const maxRounds = 20;
 
 /**
  * Runs `Reconcile` and `Probe` ahead of their schedules, until every endpoint is published and every secondary has
  * received data. An earlier outage would hit a deployment that has never worked.
  */
-export const makeFirstChecks = async (world: World): Promise<void> => {
+export const runFirstChecks = async (world: World): Promise<void> => {
   const { datastores, history, ssm } = world;
   const members = datastores.flatMap(({ name: datastore, primary, secondaries }) =>
     [primary, ...secondaries].map(({ region }) => ({ datastore, region, isPrimary: region === primary.region })),
   );
-  for (let round = 0; round < mostRounds; round++) {
+  for (let round = 0; round < maxRounds; round++) {
     const unpublished = members.filter(
       ({ datastore, region }) => !ssm.value(region, names.endpointParameter(datastore)),
     );
-    if (unpublished.length === 0 && members.every((each) => each.isPrimary || knowsHeartbeat(history.entries, each)))
+    if (unpublished.length === 0 && members.every((each) => each.isPrimary || hasSeenHeartbeat(history.entries, each)))
       return;
     await wait(500);
-    for (const region of regionsOf(unpublished)) await world.invoke(region, 'Reconcile');
-    for (const region of regionsOf(members)) await world.invoke(region, 'Probe', { looks: 1 });
+    for (const region of uniqueRegions(unpublished)) await world.invoke(region, 'Reconcile');
+    for (const region of uniqueRegions(members)) await world.invoke(region, 'Probe', { looks: 1 });
   }
 };
 
@@ -63,21 +63,23 @@ interface Member {
   readonly region: string;
 }
 
-const regionsOf = (members: readonly Member[]): ReadonlySet<string> => new Set(members.map(({ region }) => region));
+const uniqueRegions = (members: readonly Member[]): ReadonlySet<string> => new Set(members.map(({ region }) => region));
 
 /**
  * Whether `Probe` has seen the heartbeat advance on every shard. Until then, it cannot detect that replication has
  * stopped.
  */
-export const knowsHeartbeat = (entries: readonly Entry[], { datastore, region }: Member): boolean => {
-  const written = entries.findLast((entry) => entry.region === region && memoryOf(entry, datastore) !== undefined);
-  const shards = written && memoryOf(written, datastore);
+export const hasSeenHeartbeat = (entries: readonly Entry[], { datastore, region }: Member): boolean => {
+  const written = entries.findLast(
+    (entry) => entry.region === region && getProbeShards(entry, datastore) !== undefined,
+  );
+  const shards = written && getProbeShards(written, datastore);
   return shards !== undefined && shards.length > 0 && shards.every((shard) => 'heartbeatMovedAt' in Object(shard));
 };
 
 /** Returns the shards in `Probe`'s stored state for a datastore, if the entry is a journal write of that state. */
-const memoryOf = ({ name, detail }: Entry, datastore: string): readonly unknown[] | undefined => {
+const getProbeShards = ({ name, detail }: Entry, datastore: string): readonly unknown[] | undefined => {
   const item = Object(detail?.after);
-  const isMemory = name === 'dynamodb:PutItem' && item.item === 'probe' && item.datastore === datastore;
-  return isMemory && Array.isArray(item.shards) ? item.shards : undefined;
+  const isProbeState = name === 'dynamodb:PutItem' && item.item === 'probe' && item.datastore === datastore;
+  return isProbeState && Array.isArray(item.shards) ? item.shards : undefined;
 };

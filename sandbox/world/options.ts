@@ -4,7 +4,7 @@ import { type EcsDelays, noEcsDelays } from '../aws/services/ecs/model.ts';
 import { type Behaviour, type Delays, noDelays } from '../aws/services/elasticache.ts';
 import type { Route53Delays } from '../aws/services/route53.ts';
 import type { S3Delays } from '../aws/services/s3.ts';
-import type { WorldRedis } from './redis-of-world.ts';
+import type { WorldRedis } from './redis-servers.ts';
 
 /** The simulated AWS delays. Omitted members use the service's defaults. */
 export interface WorldDelays {
@@ -63,7 +63,7 @@ export interface WorldOptions {
  * Route 53 propagates changes "generally within 60 seconds", and its API accepts one batch at a time. AWS does not
  * document a delay for health checks, so one 30 s interval is an estimate.
  */
-export const usualRoute53Delays: Required<Route53Delays> = { apply: 200, insync: 10_000, healthCheck: 30_000 };
+export const defaultRoute53Delays: Required<Route53Delays> = { apply: 200, insync: 10_000, healthCheck: 30_000 };
 
 /** No delays, for tests. */
 export const noWorldDelays: WorldDelays = {

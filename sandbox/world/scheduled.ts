@@ -1,4 +1,4 @@
-import { denied } from '../aws/protocols/refusals.ts';
+import { accessDeniedError } from '../aws/protocols/common-errors.ts';
 import type { Service } from '../aws/service.ts';
 import type { Authorize } from '../iam.ts';
 import type { SchedulesDependencies } from '../schedules.ts';
@@ -13,7 +13,7 @@ interface Dependencies {
 }
 
 /** Invokes a schedule's target, either a function or a state machine, if the schedule's role allows it. */
-export const scheduledTargets =
+export const createScheduleInvoker =
   ({ invokeAs, states, authorize, account }: Dependencies): SchedulesDependencies['invoke'] =>
   async ({ targetArn, roleArn, region, payload }) => {
     if (!targetArn.startsWith('arn:aws:states:')) {
@@ -30,7 +30,7 @@ export const scheduledTargets =
     const action = 'states:StartExecution';
     const verdict = authorize({ kind: 'role', roleArn }, { action, resources: [targetArn] });
     if (!verdict.allowed)
-      throw denied('states', `${roleArn} is not authorized to perform: ${action} ${verdict.reason}`);
+      throw accessDeniedError('states', `${roleArn} is not authorized to perform: ${action} ${verdict.reason}`);
     const input = { stateMachineArn: targetArn, input: payload };
     await administratorCall(states.service, 'StartExecution', { input, region, account });
   };

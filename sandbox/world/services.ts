@@ -22,10 +22,10 @@ import type { LambdaRuntime } from '../lambda.ts';
 import type { Network } from '../network.ts';
 import { createSchedules } from '../schedules.ts';
 import { deliveries, roleInvoke } from './deliveries.ts';
-import { usualRoute53Delays, type WorldOptions } from './options.ts';
-import type { WorldRedis } from './redis-of-world.ts';
+import { defaultRoute53Delays, type WorldOptions } from './options.ts';
+import type { WorldRedis } from './redis-servers.ts';
 import { rolePublish } from './role-publish.ts';
-import { scheduledTargets } from './scheduled.ts';
+import { createScheduleInvoker } from './scheduled.ts';
 
 interface ServicesDependencies {
   readonly options: Pick<WorldOptions, 'delays' | 'behaviour' | 'schedules' | 'alarms'>;
@@ -58,7 +58,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
   const ssm = createSsm({ ...core, emit: events.emit });
   const cloudwatch = createCloudwatch({
     ...core,
-    isDark: (region) => network.isDark(region),
+    isUnreachable: (region) => network.isUnreachable(region),
     delays: {
       ...(alarms === 'asked' && { standardEvaluationMs: 0, highResolutionEvaluationMs: 0 }),
       ...delays.cloudwatch,
@@ -81,7 +81,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
     random,
     publish: cloudwatch.publish,
     emit: events.emit,
-    invoke: (asked) => invokeAs({ ...asked, invocationType: 'RequestResponse', session: 'states' }),
+    invoke: (request) => invokeAs({ ...request, invocationType: 'RequestResponse', session: 'states' }),
     notify: rolePublish({ sns, authorize: iam.authorize, account }),
   });
   const schedules = createSchedules({
@@ -89,7 +89,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
     mode,
     // EventBridge Scheduler can invoke a target at any point within its scheduled minute.
     lateMs: () => random() * 60_000,
-    invoke: scheduledTargets({ invokeAs, states, authorize: iam.authorize, account }),
+    invoke: createScheduleInvoker({ invokeAs, states, authorize: iam.authorize, account }),
   });
   return {
     iam,
@@ -110,7 +110,12 @@ export const createServices = (dependencies: ServicesDependencies) => {
       ...(behaviour && { behaviour }),
     }),
     s3,
-    route53: createRoute53({ clock, history, web: s3.anonymous, delays: { ...usualRoute53Delays, ...delays.route53 } }),
+    route53: createRoute53({
+      clock,
+      history,
+      web: s3.anonymous,
+      delays: { ...defaultRoute53Delays, ...delays.route53 },
+    }),
     ssm,
     ecs: createEcs({ ...core, parameter: ssm.value, delays: delays.ecs }),
     dynamodb: createDynamodb({ ...core, regions: network.regions }),
@@ -121,7 +126,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
 };
 
 /** Lists the services that clients can call through the front end. */
-export const servicesOf = (services: Services): readonly Service[] => [
+export const listFrontServices = (services: Services): readonly Service[] => [
   services.cloudwatch.service,
   services.dynamodb,
   services.ecs.service,

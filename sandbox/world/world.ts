@@ -11,7 +11,7 @@ import type { LambdaRuntime } from '../lambda.ts';
 import type { Network } from '../network.ts';
 import type { Orchestrator } from './connect-services.ts';
 import type { PlannedDatastore } from './datastores.ts';
-import type { DatastoreServers, WorldRedis } from './redis-of-world.ts';
+import type { DatastoreServers, WorldRedis } from './redis-servers.ts';
 import type { Services } from './services.ts';
 
 /** The configuration that an SDK client needs to connect to the sandbox. */
@@ -22,7 +22,7 @@ export interface ClientConfig {
 }
 
 /** The result of a synchronous invocation. */
-export interface Invoked {
+export interface SyncInvokeResult {
   /** The parsed result or error. */
   readonly payload: unknown;
   readonly functionError?: string | undefined;
@@ -73,7 +73,7 @@ export interface World {
     region: string,
   ) => Client;
   /** Invokes a function synchronously. `name` is its physical name or construct id. */
-  readonly invoke: (region: string, name: string, payload?: unknown) => Promise<Invoked>;
+  readonly invoke: (region: string, name: string, payload?: unknown) => Promise<SyncInvokeResult>;
   /** Starts one of the Region's state machines by name, `failover` by default. Returns the execution ARN. */
   readonly startExecution: (region: string, input: unknown, workflow?: string) => Promise<string>;
   /** Waits for an execution to end and describes it. */

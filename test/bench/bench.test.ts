@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { itemsOf, sum, times, totalOf } from '../../bench/prices.ts';
+import { getTotalCost, listItemsByCost, sum, times } from '../../bench/prices.ts';
 import { median, tableLines } from '../../bench/table.ts';
 import { assumed, managementEvents, publishedMetrics, usedIn } from '../../bench/usage.ts';
 import type { Entry } from '../../sandbox/history.ts';
@@ -7,8 +7,8 @@ import type { Entry } from '../../sandbox/history.ts';
 test('a bill sums the usage and lists the highest cost first', () => {
   const usage = sum({ page: 1, trace: 2 }, { page: 3 }, times({ compositeAlarm: 1 }, 4));
   expect(usage).toEqual({ page: 4, trace: 2, compositeAlarm: 4 });
-  expect(itemsOf(usage)).toEqual(['compositeAlarm', 'page', 'trace']);
-  expect(totalOf(usage)).toBeCloseTo(4 * 0.5 + 4 * 0.00002 + 2 * 0.000005, 10);
+  expect(listItemsByCost(usage)).toEqual(['compositeAlarm', 'page', 'trace']);
+  expect(getTotalCost(usage)).toBeCloseTo(4 * 0.5 + 4 * 0.00002 + 2 * 0.000005, 10);
 });
 
 /** The measured code reads only the memory size of the functions. */

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Call, Connection, Episode, History } from '../../bench/proxy/faults/history.ts';
-import { judge } from '../../bench/proxy/faults/judge.ts';
+import { evaluateProxy } from '../../bench/proxy/faults/judge.ts';
 
 // In each case, the fault lasts from second 100 to second 120. `old` is the primary before the fault.
 const span = (node: string, from: number, to = from) => ({ node, from: from * 1000, to: to * 1000 });
@@ -8,7 +8,7 @@ const episode = { title: '', from: 100_000, to: 120_000, primary: 'new', reloads
 const stall = { ...episode, primary: 'old', silent: span('old', 100, 120) };
 const failover = { ...episode, silent: span('old', 100, 120), replaced: span('old', 120) };
 const switchover = { ...episode, demoted: span('old', 117), replaced: span('old', 117, 120) };
-const address = { ...episode, replaced: span('old', 115, 120), isOfAddress: true } as const;
+const address = { ...episode, replaced: span('old', 115, 120), isAddressChange: true } as const;
 const misleading = { ...address, misled: span('new', 118, 120) };
 
 const visitor = { client: 'visitor', role: 'visitor', way: 'proxy' } as const;
@@ -113,5 +113,5 @@ test.each<[string, Episode, Partial<History>, string[]]>([
   ['a late stale read after a reload', { ...stall, reloadsAt: [101_000] }, stale({}, 109), []],
 ])('the seeded run evaluates %s', (_, played, seen, rules) => {
   const quiet = { staleReads: false, connections: [], calls: [], stored: new Set(['kept']) };
-  expect(judge({ ...quiet, episodes: [played], ...seen }).violations.map(({ rule }) => rule)).toEqual(rules);
+  expect(evaluateProxy({ ...quiet, episodes: [played], ...seen }).violations.map(({ rule }) => rule)).toEqual(rules);
 });

@@ -138,13 +138,17 @@ export const promoted = (seconds: number, region = west): Entry[] => [
 export const promotes = (seconds: number, { counter = 2, name = 'sessions-1' } = {}): Entry[] => {
   const step = { invocation: `promote-${name}`, input: { GlobalReplicationGroupId: group } };
   const requestId = `promotion-${name}`;
-  const noted = intent(counter, { owner: arn(name), calledAt: instant(seconds) });
+  const recordedIntent = intent(counter, { owner: arn(name), calledAt: instant(seconds) });
   const before = { claim: claim(arn(name)), epoch: epoch(counter - 1, east) };
   return [
     called(seconds - 1, 'elasticache:DescribeGlobalReplicationGroups', step),
     called(seconds - 1, 'ssm:GetParameter', { ...step, input: { Name: '/failover/sessions/switch' } }),
     called(seconds - 1, 'lambda:Invoke', { ...step, input: { FunctionName: 'failover-TouchCache-sessions' } }),
-    incident(seconds - 0.1, { ...before, intent: noted, epoch: epoch(counter) }, { before, by: 'PromoteRegion' }),
+    incident(
+      seconds - 0.1,
+      { ...before, intent: recordedIntent, epoch: epoch(counter) },
+      { before, by: 'PromoteRegion' },
+    ),
     accepted(seconds, { requestId }),
     called(seconds + 0.1, 'elasticache:FailoverGlobalReplicationGroup', { ...step, requestId, sentAt: at(seconds) }),
     ran(seconds + 0.2, 'PromoteRegion', { phase: 'answered', requestId: step.invocation, execution: name }),
@@ -200,7 +204,7 @@ export const put = (
     ...(before !== undefined && { before: { value: before, version: 1 } }),
   });
 /** An operator sets the automation switch in us-west-2. */
-export const turned = (seconds: number, word: string): Entry =>
+export const setSwitch = (seconds: number, word: string): Entry =>
   put(seconds, west, word, { parameter: 'switch', by: 'people' });
 
 type Change = readonly [action: string, type: 'CNAME' | 'TXT', value: string];
@@ -229,11 +233,11 @@ const recordOf = (action: string, counter: number, region: string): Change[] => 
   [action, 'TXT', `"${counter} ${region}"`],
 ];
 /** The DNS record points to a Region. */
-export const leads = (seconds: number, counter: number, region: string): Entry[] =>
+export const dnsPointsTo = (seconds: number, counter: number, region: string): Entry[] =>
   batch(seconds, recordOf('UPSERT', counter, region));
 
 /** `Reconcile` runs once a minute. */
-export const turns = (from: number, to: number, regions: readonly string[] = [east, west]): Entry[] =>
+export const reconcilePasses = (from: number, to: number, regions: readonly string[] = [east, west]): Entry[] =>
   Array.from({ length: Math.floor((to - from) / 60) }, (_, turn) => from + turn * 60).flatMap((seconds) =>
     regions.map((region) => ran(seconds, 'Reconcile', { region, requestId: `turn-${region}-${seconds}` })),
   );
@@ -277,7 +281,7 @@ export const failover = (): Entry[] => {
     effect(95, 'elasticache:demoted', { region: east, group, cluster: clusterIn(east) }),
     put(120, east, published(2, west), { before: published(1, east) }),
     ...batch(121, [...recordOf('DELETE', 1, east), ...recordOf('CREATE', 2, west)], { before: recordOf('', 1, east) }),
-    ...turns(90, 1500),
+    ...reconcilePasses(90, 1500),
   ];
 };
 

@@ -8,6 +8,7 @@ import {
   calm,
   claim,
   clusterIn,
+  dnsPointsTo,
   east,
   effect,
   ended,
@@ -19,19 +20,18 @@ import {
   hostOf,
   incident,
   intent,
-  leads,
   promoted,
   promotes,
   published,
   put,
   ran,
+  setSwitch,
   started,
-  turned,
   west,
   without,
   witness,
 } from './a-run.ts';
-import { accepts, refuses } from './judged.ts';
+import { testNonViolations, testViolations } from './checker-cases.ts';
 
 /** N10 to N20: how a run claims, calls and publishes. */
 const takes = (from: string, yielding = false): Entry =>
@@ -64,7 +64,7 @@ const adoptsAgain = incident(
   { intent: intent(3, { kind: 'adopt', from: west }) },
   { by: 'Reconcile', before: { epoch: epoch(2) } },
 );
-const byHand = (seconds: number, to: string): Entry[] => [
+const manualPromotion = (seconds: number, to: string): Entry[] => [
   accepted(seconds, { to, by: 'people', requestId: 'theirs' }),
   ...promoted(seconds + 1, to),
 ];
@@ -97,9 +97,9 @@ const claims = incident(2.9, { claim: claim() }, { requestId: 'call' });
 const publishes = effect(2.9, 'ssm:PutParameter', { parameter: '/failover/sessions/endpoint', requestId: 'call' });
 const typo = published(2, west, { primary: `x${hostOf(west)}` });
 /** Someone writes a wrong host, and a function replaces it in the same epoch. */
-const mends = (by: string): Entry[] => [put(2, west, typo, { by }), put(3, west, old, { before: typo })];
+const repairs = (by: string): Entry[] => [put(2, west, typo, { by }), put(3, west, old, { before: typo })];
 
-refuses([
+testViolations([
   ['N10', 'a claim taken from a run at work', [started(1), takes(arn())], 'which was alive and did not yield'],
   [
     'N10',
@@ -132,7 +132,7 @@ refuses([
   [
     'N14',
     'a run that promotes back',
-    [started(10), ...byHand(30, east), ...promotes(200)],
+    [started(10), ...manualPromotion(30, east), ...promotes(200)],
     'at 200.0 s that run promoted',
   ],
   [
@@ -143,15 +143,20 @@ refuses([
   ],
   ['N15', 'a publication long after a demotion', [...moved, demoted, put(62, west, old)], 'was not accepting writes'],
   ['N15', 'a copy of nothing', [...moved, copies], 'us-west-2 has not published that value for itself'],
-  ['N15', 'a record that points to a secondary', [...calm(), ...leads(60, 2, west)], 'was not the actual primary'],
+  [
+    'N15',
+    'a record that points to a secondary',
+    [...calm(), ...dnsPointsTo(60, 2, west)],
+    'was not the actual primary',
+  ],
   ['N16', 'an older epoch', [put(1, west, published(1, west), { before: old })], 'epoch 1 us-west-2 and replaces 2'],
   [
     'N16',
     'another host in the same epoch',
-    [put(1, west, old), ...mends('Reconcile')],
+    [put(1, west, old), ...repairs('Reconcile')],
     'changes the host within epoch',
   ],
-  ['N16', 'a new host in the epoch of an edit', mends('people'), 'changes the host within epoch'],
+  ['N16', 'a new host in the epoch of an edit', repairs('people'), 'changes the host within epoch'],
   ['N16', 'a partial value', [put(1, west, '{"datastore":"sessions"}', { before: old })], 'is not a complete record'],
   ['N16', 'a deleted record', batch(1, [['DELETE', 'CNAME', hostOf(east)]]), 'CNAME without replacing it'],
   ['N17', 'a record that is not configured', [changesRecord('www.example.internal')], 'www.example.internal'],
@@ -207,12 +212,12 @@ refuses([
   [
     'N20',
     'a publication at "observe"',
-    [turned(0.5, 'observe'), started(1), ...step, publishes],
+    [setSwitch(0.5, 'observe'), started(1), ...step, publishes],
     'an observe-only run',
   ],
 ]);
 
-accepts([
+testNonViolations([
   ['N10', 'a claim that Reconcile gives back', passesOn('pass')],
   ['N10', 'a claim taken from a run that yields', [started(1), takes(arn(), true)]],
   ['N10', 'a claim taken from a run that ended', [started(1), ended(4, 'HelpFailed'), takes(arn())]],
@@ -225,12 +230,12 @@ accepts([
   ],
   ['N13', 'a canary on every shard', [...failover(), canary(0), canary(1), canary(2)], threeShards],
   ['N14', 'a new epoch of a Region that is ahead of the API', [...promotes(10), writable, adoptsAgain]],
-  ['N14', 'the adoption of a promotion by operators', [...byHand(5, west), adopts]],
+  ['N14', 'the adoption of a promotion by operators', [...manualPromotion(5, west), adopts]],
   ['N15', "a copy of the primary's own record", [...moved, put(60, west, old), copies]],
   ['N15', 'a publication that a demotion has just overtaken', [...moved, demoted, put(57, west, old)]],
   ['N15', 'what operators publish', [...calm(), put(60, west, old, { by: 'people' })]],
-  ['N16', 'an edit that is undone', [put(1, west, old), ...mends('people')]],
-  ['N16', 'a record that is replaced', leads(1, 3, west)],
+  ['N16', 'an edit that is undone', [put(1, west, old), ...repairs('people')]],
+  ['N16', 'a record that is replaced', dnsPointsTo(1, 3, west)],
   ['N17', 'the record of the epoch', [changesRecord('_failover.sessions.example.internal.')]],
   ['N19', 'a game day on a quiet day', [started(1, { requestedBy: 'game-day' }), ...promotes(10)]],
   ['N18', 'a return after the new primary was lost', [...back, blackout(3900, west)]],
@@ -249,12 +254,12 @@ const overridden = [
 ];
 const republished = (seconds: number, counter: number): Entry => put(seconds, east, published(counter, east));
 
-refuses([
+testViolations([
   ['N31', 'a failover under a lower epoch', [...home, republished(210, 3)], 'below its predecessor'],
   ['N31', 'a replaced primary that takes clients back', [...replaced, republished(70, 6)], 'above its successor'],
 ]);
 
-accepts([
+testNonViolations([
   ['N31', 'a failback', [...home, republished(210, 6)]],
   ['N31', 'a replaced primary that stays below', [...replaced, republished(70, 2)]],
   ['N31', 'a failback before the demotion', [...replaced, accepted(69, { to: east }), republished(70, 6)]],

@@ -3,7 +3,7 @@ import { type TrueState, trueStateAt } from '../../sandbox/checkers/reading/true
 import { checkAll, checkers, describeViolation } from '../../sandbox/checkers.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { at, blackout, calm, cut, east, failover, fault, noOutage, west } from './a-run.ts';
-import { recordOf } from './judged.ts';
+import { recordOf } from './checker-cases.ts';
 
 test('a correct failover violates no guarantee', () => {
   expect(checkAll(recordOf(failover())).map(describeViolation)).toEqual([]);
@@ -24,7 +24,7 @@ test('violations are sorted by time', () => {
 
 const link = { from: east, to: west };
 const oneWay = fault(10, 'cut-one-way', link);
-const mended = (seconds: number): Entry => fault(seconds, 'mend-one-way', link);
+const healedLink = (seconds: number): Entry => fault(seconds, 'mend-one-way', link);
 const lossy = (seconds: number, name: string, lossRate: number): Entry =>
   fault(seconds, name, { ...link, traffic: ['api'], way: { latencyMs: 0, lossRate } });
 const reaches = (trueState: TrueState): boolean => trueState.reaches(east, west, 'api');
@@ -32,14 +32,14 @@ const hears = (trueState: TrueState): boolean => trueState.hears(east, west, 'ap
 const serves = (trueState: TrueState): boolean => trueState.serves(west, 'sessions');
 
 test.each<[string, (trueState: TrueState) => boolean, Entry[], boolean]>([
-  ['a link with two faults needs both repairs', reaches, [cut(10), oneWay, mended(20)], false],
+  ['a link with two faults needs both repairs', reaches, [cut(10), oneWay, healedLink(20)], false],
   [
     'a link with two repaired faults works',
     reaches,
-    [cut(10), oneWay, mended(20), fault(30, 'mend', { a: east, b: west })],
+    [cut(10), oneWay, healedLink(20), fault(30, 'mend', { a: east, b: west })],
     true,
   ],
-  ['a direction that was cut twice needs two repairs', reaches, [oneWay, oneWay, mended(20)], false],
+  ['a direction that was cut twice needs two repairs', reaches, [oneWay, oneWay, healedLink(20)], false],
   ['a link that loses three packets of ten counts as cut', reaches, [lossy(10, 'impaired', 0.3)], false],
   ['a message can arrive over such a link', hears, [lossy(10, 'impaired', 0.3)], true],
   [

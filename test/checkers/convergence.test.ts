@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { differencesIn, type RegionView, type View } from '../../sandbox/checkers/convergence.ts';
+import { findViewDifferences, type RegionView, type View } from '../../sandbox/checkers/convergence.ts';
 import { east, epoch, hostOf, published, west } from './a-run.ts';
-import { recordOf } from './judged.ts';
+import { recordOf } from './checker-cases.ts';
 
 const host = hostOf(west);
 const settings = { ...recordOf([]).config.datastores.sessions, plainParameters: true, announcePrimary: true };
@@ -46,7 +46,7 @@ test.each<[string, Partial<View>]>([
     { settings: { ...converged.settings, dns: 'none' }, dns: { target: undefined, epoch: undefined } },
   ],
 ])('converged: %s', (_, change) => {
-  expect(differencesIn({ ...converged, ...change })).toEqual([]);
+  expect(findViewDifferences({ ...converged, ...change })).toEqual([]);
 });
 
 test.each<[string, Partial<View>]>([
@@ -70,5 +70,5 @@ test.each<[string, Partial<View>]>([
   ['the key in us-west-2 contains 1 us-east-1', { key: { value: `1 ${east}` } }],
   ['the key in us-west-2 contains 2', { settings: { ...converged.settings, announcePrimary: false } }],
 ])('not converged: %s', (difference, change) => {
-  expect(differencesIn({ ...converged, ...change })).toContainEqual(expect.stringContaining(difference));
+  expect(findViewDifferences({ ...converged, ...change })).toContainEqual(expect.stringContaining(difference));
 });

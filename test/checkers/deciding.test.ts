@@ -25,13 +25,13 @@ import {
   promotes,
   published,
   put,
+  setSwitch,
   started,
-  turned,
   west,
   without,
   witness,
 } from './a-run.ts';
-import { accepts, found, refuses } from './judged.ts';
+import { listViolationMessages, testNonViolations, testViolations } from './checker-cases.ts';
 
 /** N1 to N9 and N25: when a promotion or a separation is allowed. */
 const blackoutAt = (seconds: number): Entry[] => [...without(({ name }) => name === 'blackout'), blackout(seconds)];
@@ -78,7 +78,7 @@ const shown = (primaries: string[]): Entry[] => [
   }),
 ];
 const ledElsewhere = [...failover(), put(10, west, published(2, west))];
-const takenBack = effect(300, 'elasticache:promotion-forgotten', { group });
+const reverted = effect(300, 'elasticache:promotion-forgotten', { group });
 const shardDown = [...failover(), fault(30, 'redis:partial', { region: west })];
 const emptiedAt = (seconds: number): Entry[] => [...failover(), fault(seconds, 'redis:restarted', { region: west })];
 const asks = ({ detail, ...rest }: Entry): Entry => ({
@@ -89,7 +89,7 @@ const yes = answered(90, 'RequestSeparation');
 const back = fault(60, 'heal', { region: east });
 const approvable = { policy: { separation: 'approve' as const } };
 
-refuses([
+testViolations([
   ['N1', 'one confirmation: the link between the Regions is cut', [...noOutage(), cut(20)], 'us-east-1 was: ownReach'],
   ['N1', 'a client alarm that was forced', [...noOutage(), cut(20), clientErrors(true)], 'us-east-1 was: ownReach'],
   [
@@ -133,25 +133,25 @@ refuses([
   ['N7', 'a loss that one person overrode', overriding(['LossAboveLimit'], [...failover(), noted(30_001)]), '30001 ms'],
   ['N7', 'an unknown loss', [...failover(), noted(undefined)], 'the loss bound was unknown'],
   ['N7', 'a loss above the limit', [...failover(), noted(30_001)], 'was 30001 ms, above the limit of 30000 ms'],
-  ['N8', 'a promotion after a published one that was taken back', [...again(1200), takenBack], 'the cooldown is'],
+  ['N8', 'a promotion after a published one that was taken back', [...again(1200), reverted], 'the cooldown is'],
   ['N8', 'a second promotion within the cooldown', again(65 + 3599), '3599 s after us-west-2; the cooldown is 3600 s'],
   ['N9', 'a promotion without a read of the switch', readAs('AccessDenied'), 'reading the switch was AccessDenied'],
   [
     'N9',
     'a publication after the switch was turned off',
-    [turned(42, 'off'), turned(99, 'auto'), ...failover()],
+    [setSwitch(42, 'off'), setSwitch(99, 'auto'), ...failover()],
     'published',
   ],
   [
     'N9',
     'a record change while the automation switch is off',
-    [turned(5, 'off'), ...leadsWest],
+    [setSwitch(5, 'off'), ...leadsWest],
     'changed the DNS record of sessions',
   ],
   [
     'N9',
     'a separation while the automation switch is off',
-    [turned(5, 'off'), ...separated],
+    [setSwitch(5, 'off'), ...separated],
     'separated sessions automatically',
   ],
   ['N25', 'a separation that the policy forbids', [...separated, yes], 'the policy does not allow it'],
@@ -171,7 +171,7 @@ refuses([
   ],
 ]);
 
-accepts([
+testNonViolations([
   ['N1', 'a second confirmation by a client alarm elsewhere', [...noOutage(), cut(20), clientErrors()]],
   ['N1', 'what operators approved', [...noOutage(), answered(64, 'RequestApproval')]],
   ['N2', 'a link that worked for a moment', [...failover(), fault(40, 'heal', { region: east }), blackout(45)]],
@@ -196,30 +196,32 @@ accepts([
   [
     'N8',
     'a promotion after one that was taken back unpublished',
-    [...again(1200).filter(({ name }) => name !== 'ssm:PutParameter'), takenBack],
+    [...again(1200).filter(({ name }) => name !== 'ssm:PutParameter'), reverted],
   ],
   ['N8', 'a promotion that operators acknowledged', [...again(1200), acknowledged]],
   [
     'N9',
     'a switch that was off until 30 s',
-    [turned(10, JSON.stringify({ automation: 'off', until: instant(30) })), ...failover()],
+    [setSwitch(10, JSON.stringify({ automation: 'off', until: instant(30) })), ...failover()],
   ],
-  ['N9', 'a run that an operator started', [turned(5, 'off'), ...separates('ada')]],
+  ['N9', 'a run that an operator started', [setSwitch(5, 'off'), ...separates('ada')]],
   ['N25', 'a dark primary, the policy, and an approval', [...separated, yes], approvable],
 ]);
 
 test.each(['off', 'observe', 'approve', 'nonsense', '{"automation":"off"}'])(
   'N9 reports a promotion while the switch says "%s"',
   (word) => {
-    expect(found('N9', [turned(10, word), ...failover()])).toContainEqual(expect.stringContaining('was promoted'));
+    expect(listViolationMessages('N9', [setSwitch(10, word), ...failover()])).toContainEqual(
+      expect.stringContaining('was promoted'),
+    );
   },
 );
 
 test('N7 treats a promotion that takes effect in the same millisecond as its call as the promotion of a secondary', () => {
   const calledAt = Number(failover().find(({ name }) => name === 'elasticache:promotion-accepted')?.at);
   const isEffect = ({ name }: Entry): boolean => name === 'elasticache:promoted';
-  const atOnce = failover()
+  const immediate = failover()
     .filter(isEffect)
     .map((entry) => ({ ...entry, at: calledAt }));
-  expect(found('N7', [...without(isEffect), ...atOnce])).toEqual([]);
+  expect(listViolationMessages('N7', [...without(isEffect), ...immediate])).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import type { Entry } from '../../sandbox/history.ts';
 import { called, calm, east, effect, fault, incident, intent, promoted, published, put, west } from './a-run.ts';
-import { accepts, refuses } from './judged.ts';
+import { testNonViolations, testViolations } from './checker-cases.ts';
 
 /** us-west-2 is promoted, and then us-east-1. At 200 s, us-west-2 still accepts writes, and acts as the primary. */
 const group = 'ldgnf-sessions';
@@ -24,14 +24,14 @@ const demoted = effect(40, 'elasticache:demoted', { group, cluster: 'sessions-us
 const adopts = incident(200, { intent: intent(3, { kind: 'adopt', from: west }) }, { by: 'Reconcile' });
 const copies = put(200, east, published(2, west));
 
-accepts([
+testNonViolations([
   ['N14', 'an adoption behind a flapping link', [...replaced, ...blip, staleView, missed, adopts]],
   ['N15', 'a copy that a stale API confirms behind a flapping link', [...replaced, ...blip, staleView, copies]],
 ]);
 
 const notPrimary = 'us-west-2 was not the actual primary';
 
-refuses([
+testViolations([
   [
     'N14',
     'an adoption although the true primary answered',

@@ -8,6 +8,7 @@ import {
   called,
   calm,
   claim,
+  dnsPointsTo,
   east,
   effect,
   ended,
@@ -16,23 +17,22 @@ import {
   fault,
   hostOf,
   incident,
-  leads,
   page,
   promoted,
   published,
   put,
   ran,
+  reconcilePasses,
+  setSwitch,
   started,
-  turned,
-  turns,
   west,
   without,
 } from './a-run.ts';
-import { accepts, refuses } from './judged.ts';
+import { testNonViolations, testViolations } from './checker-cases.ts';
 
 /** L1 to L9: what must happen after a failure. */
 const mustPromote = [{ datastore: 'sessions', to: west, by: at(300) }];
-const dark = [...calm(), blackout(20), ...turns(60, 1500, [west])];
+const dark = [...calm(), blackout(20), ...reconcilePasses(60, 1500, [west])];
 
 const failed = [started(1), ended(5, 'PromotionTimedOut')];
 const dryRun = 'sessions-gdf-20261123T080511488Z-1-dry';
@@ -87,16 +87,16 @@ const closes = (outcome: object | string): Entry[] => [
   ...without(({ name }) => name === 'SUCCEEDED'),
   ended(70, outcome),
 ];
-const asIfWell = closes({ outcome: 'lossy', degraded: [] });
+const falseAllClear = closes({ outcome: 'lossy', degraded: [] });
 
 const endedAt = at(5000);
-const unserved = [...calm(), fault(20, 'redis:down', { region: east }), ...turns(60, 5000, [west])];
+const unserved = [...calm(), fault(20, 'redis:down', { region: east }), ...reconcilePasses(60, 5000, [west])];
 const byHand = [
   ...calm(),
   accepted(100, { by: 'people', requestId: 'theirs' }),
   ...promoted(101),
   ran(110, 'TouchCache-sessions'),
-  ...turns(120, 1500),
+  ...reconcilePasses(120, 1500),
 ];
 
 const polls = (invocation: string, count: number): Entry[] =>
@@ -105,7 +105,7 @@ const polls = (invocation: string, count: number): Entry[] =>
 const withoutRoute53 = [...without(({ name }) => name.startsWith('route53:')), fault(19, 'route53 down')];
 const flagSeen = effect(100, 'route53:HealthChanged', { path: '/sessions', isHealthy: false });
 
-refuses([
+testViolations([
   ['L1', 'a loss without a promotion', calm(), 'by 300.0 s, but it was not promoted', { mustPromote }],
   ['L1', 'a dark primary and no page', dark, 'nothing was promoted and no page was sent'],
   ['L2', 'a run that never ends', [started(1)], 'never ended', { settled: true }],
@@ -123,7 +123,7 @@ refuses([
   [
     'L4',
     'a DNS record that points to the old primary',
-    [...quiet, ...leads(900, 2, east)],
+    [...quiet, ...dnsPointsTo(900, 2, east)],
     `points to ${hostOf(east)}`,
   ],
   [
@@ -145,13 +145,13 @@ refuses([
   ['L5', 'endless retries', [...turn('a', 11), ...turn('b', 200, 'ThrottlingException')], 'made 200 calls'],
   ['L6', 'a long wait for one call', [gaveUp(20_000)], 'waited 20000 ms for elasticache:DescribeReplicationGroups'],
   ['L6', 'a long step while a Region is unreachable', assesses(30_000), 'while us-east-1 was unreachable'],
-  ['L7', 'a run that does not report the old DNS record', asIfWell, 'its run was not reported as degraded'],
+  ['L7', 'a run that does not report the old DNS record', falseAllClear, 'its run was not reported as degraded'],
   ['L7', 'a run that fails', closes('RecordBusy'), 'its run failed as a result: RecordBusy'],
   ['L8', 'an outage without a page for 83 minutes', unserved, 'no run or page for 83 minutes from 20.0 s', { endedAt }],
   [
     'L8',
     'the same while the automation switch is off',
-    [...unserved, turned(10, 'off')],
+    [...unserved, setSwitch(10, 'off')],
     'there was no run or page',
     { endedAt },
   ],
@@ -159,7 +159,7 @@ refuses([
   ['L9', 'a promotion by operators that is ignored', byHand, 'at the end it publishes us-east-1, and no page was sent'],
 ]);
 
-accepts([
+testNonViolations([
   ['L1', 'a promotion in time', failover(), { mustPromote }],
   ['L1', 'a page about a dark primary', [...dark, page(200)]],
   ['L2', 'an alarm if no function could send a page', [...mute, ownAlarm]],
@@ -188,7 +188,7 @@ accepts([
   ],
   ['L5', 'an invocation with the leftover reads of a failed turn', [...turn('a', 16), ...turn('b', 2)]],
   ['L6', 'short waits', [gaveUp(2000), ...assesses(5000)]],
-  ['L7', 'a normal end while Route 53 works', [fault(19, 'route53 up'), ...asIfWell]],
+  ['L7', 'a normal end while Route 53 works', [fault(19, 'route53 up'), ...falseAllClear]],
   ['L8', 'a page and a run during the outage', [...unserved, page(600), started(4000)], { endedAt }],
   ['L10', 'a flag that is seen', [...withoutRoute53, flagSeen]],
   ['L10', 'S3 that fails the checkers', [...withoutRoute53, fault(10, 's3:unserved', { region: west })]],

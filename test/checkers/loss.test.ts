@@ -1,4 +1,4 @@
-import { arrivedLines } from '../../functions/paging/pages/lines.ts';
+import { recoveryPointLines } from '../../functions/paging/pages/lines.ts';
 import type { AcknowledgedWrite } from '../../sandbox/checkers.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { printed } from '../support/printed.ts';
@@ -22,7 +22,7 @@ import {
   without,
   witness,
 } from './a-run.ts';
-import { accepts, refuses } from './judged.ts';
+import { testNonViolations, testViolations } from './checker-cases.ts';
 
 /** N7 and N29: the loss from a promotion is within the policy's limit and within what was reported to operators. */
 const wrote = (seconds: number, more: Partial<AcknowledgedWrite> = {}): AcknowledgedWrite => ({
@@ -41,7 +41,7 @@ const closed = (recoveryPoint: string): Entry[] => [
   ...without(({ name }) => name === 'SUCCEEDED'),
   ended(70, { outcome: 'lossy', recoveryPoint }),
 ];
-const toldPoint = closed(instant(15));
+const reportedRecoveryPoint = closed(instant(15));
 const losslessly = [...without(({ name }) => name === 'SUCCEEDED'), ended(70, { outcome: 'lossless' })];
 const flushed = (seconds: number, region: string): Entry => fault(seconds, 'redis:flushed', { region });
 const restarted = (detail: object): Entry => fault(14.5, 'redis:restarted', { region: east, ...detail });
@@ -61,14 +61,14 @@ const late = (verdict: string, { by = 'alarm', outcome = {}, override = [] as st
 const asked = (lossBoundMs: number | 'unknown', { name = 'sessions-1', point = 9 } = {}): Entry =>
   page(364.5, {
     message: [
-      ...arrivedLines(west, at(point)).map(printed),
+      ...recoveryPointLines(west, at(point)).map(printed),
       `aws … --task-token 'AQ+/=' --task-output '${JSON.stringify({ action: 'promote', lossBoundMs })}'`,
       `Execution: ${arn(name)}`,
     ].join('\n'),
   });
 const waived = (entries: Entry[]): Entry[] => approved(entries, ['LossAboveLimit'], 365);
 const byAda = waived(late('down', { by: 'ada' }));
-const toldInTheEnd = (rpoBoundMs: number): Entry[] => waived(late('down', { by: 'ada', outcome: { rpoBoundMs } }));
+const finallyReported = (rpoBoundMs: number): Entry[] => waived(late('down', { by: 'ada', outcome: { rpoBoundMs } }));
 
 /** 300 s of writes are lost. */
 const lostAll = Array.from({ length: 11 }, (_, index) => lost(10 + 30 * index));
@@ -76,7 +76,7 @@ const lostAll = Array.from({ length: 11 }, (_, index) => lost(10 + 30 * index));
 const despiteUnfit = late('down', { by: 'ada', override: ['TargetUnfit'] });
 const emptiedStandby = fault(325, 'redis:restarted', { region: west });
 
-refuses([
+testViolations([
   ['N29', 'an approval for less than is lost', [...byAda, asked(299_000)], 'but 300 s of writes', { writes: lostAll }],
   ['N26', 'a lost write of a lossless run', losslessly, 'a write from 67.0 s is missing', { writes: [lost(67)] }],
   [
@@ -89,7 +89,7 @@ refuses([
   [
     'N7',
     'a lost write older than the recovery point',
-    toldPoint,
+    reportedRecoveryPoint,
     'a write from 14.9 s is missing',
     { writes: [lost(14.9)] },
   ],
@@ -111,31 +111,31 @@ refuses([
     { writes: lostAll },
   ],
   ['N7', 'a loss above the one in the question', [...byAda, asked(199_000)], 'at most 199.0 s', { writes }],
-  ['N7', 'a loss above the one in the output', toldInTheEnd(169_000), 'operators were told in the end', { writes }],
+  ['N7', 'a loss above the one in the output', finallyReported(169_000), 'operators were told in the end', { writes }],
   [
     'N7',
     'the restart of another shard',
-    [...toldPoint, restarted({ shards: [1] })],
+    [...reportedRecoveryPoint, restarted({ shards: [1] })],
     'from 14.0 s',
     { writes: [lost(14, { shard: 0 })] },
   ],
   [
     'N7',
     'the restart of another datastore',
-    [...toldPoint, restarted({ datastore: 'carts' })],
+    [...reportedRecoveryPoint, restarted({ datastore: 'carts' })],
     '14.0 s',
     { writes: [lost(14)] },
   ],
   [
     'N7',
     'a restart of the new primary before the call',
-    [...toldPoint, restarted({ region: west })],
+    [...reportedRecoveryPoint, restarted({ region: west })],
     '14.0 s',
     { writes: [lost(14)] },
   ],
 ]);
 
-accepts([
+testNonViolations([
   ['N29', 'an approval for all that is lost', [...byAda, asked(300_000)], { writes: lostAll }],
   ['N29', 'an approval for an unknown loss', [...byAda, asked('unknown')], { writes: lostAll }],
   ['N29', 'a long time without writes', [...byAda, asked(100_000)], { writes: [lost(10), lost(300)] }],
@@ -155,19 +155,19 @@ accepts([
   ],
   ['N26', 'writes that it flushed later', [...losslessly, flushed(200, west)], { writes: [lost(14)] }],
   ['N26', 'a write whose answer crossed a flush', [...losslessly, flushed(13.98, east)], { writes: [lost(14)] }],
-  ['N7', 'a lost write after the recovery point', toldPoint, { writes: [lost(15)] }],
-  ['N7', 'a lost write of another datastore', toldPoint, { writes: [lost(14, { datastore: 'carts' })] }],
-  ['N7', 'a node that restarted empty', [...toldPoint, restarted({})], { writes: [lost(14)] }],
+  ['N7', 'a lost write after the recovery point', reportedRecoveryPoint, { writes: [lost(15)] }],
+  ['N7', 'a lost write of another datastore', reportedRecoveryPoint, { writes: [lost(14, { datastore: 'carts' })] }],
+  ['N7', 'a node that restarted empty', [...reportedRecoveryPoint, restarted({})], { writes: [lost(14)] }],
   [
     'N7',
     'a shard that restarted empty',
-    [...toldPoint, restarted({ shards: [1] })],
+    [...reportedRecoveryPoint, restarted({ shards: [1] })],
     { writes: [lost(14, { shard: 1 })] },
   ],
   [
     'N7',
     'a later promotion',
-    [...toldPoint, accepted(200, { to: east }), ...promoted(201, east)],
+    [...reportedRecoveryPoint, accepted(200, { to: east }), ...promoted(201, east)],
     { writes: [lost(14)] },
   ],
   ['N7', 'the keys of an emptied standby, after an override', [...despiteUnfit, emptiedStandby], { writes: lostAll }],
@@ -176,5 +176,5 @@ accepts([
   ['N7', 'clients that no alarm shows', [...late('down'), fault(5, 'cut', { a: east, b: witness })], { writes }],
   ['N7', 'the loss in the question', [...byAda, asked(200_000)], { writes }],
   ['N7', 'the question of another run', [...byAda, asked(31_000, { name: 'sessions-0' })], { writes }],
-  ['N7', 'the loss in the output', toldInTheEnd(170_000), { writes }],
+  ['N7', 'the loss in the output', finallyReported(170_000), { writes }],
 ]);

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { n28 } from '../../sandbox/checkers/n28-logins-go-to-elasticache.ts';
-import { sparesOf } from '../../sandbox/checkers/reading/hosts.ts';
+import { n28 } from '../../sandbox/checkers/n28-credentials-go-to-elasticache.ts';
+import { getSpareHosts } from '../../sandbox/checkers/reading/hosts.ts';
 import { checkers } from '../../sandbox/checkers.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { configOf } from '../simulation/assembly/shapes.ts';
@@ -9,7 +9,7 @@ import { at, called, east, entry, published, put } from './a-run.ts';
 
 const config = configOf('spares');
 const hosts = { catalog: hostsOf({ config, layout: {} }, 'catalog') };
-const spares = sparesOf(config);
+const spares = getSpareHosts(config);
 const [first, spare] = [hosts.catalog[east], spares.catalog?.[east]];
 
 const leads = (seconds: number, to: typeof first): Entry => {
@@ -56,7 +56,7 @@ test.each([
 ] as const)('the hosts of each kind are known: %s, %s', (shape, name, broken) => {
   const config = configOf(shape);
   const hosts = { catalog: hostsOf({ config, layout: {} }, 'catalog') };
-  const truth = { startedAt: at(0), endedAt: at(100), primaries: {}, hosts, spares: sparesOf(config) };
+  const truth = { startedAt: at(0), endedAt: at(100), primaries: {}, hosts, spares: getSpareHosts(config) };
   const connections = [{ cache: 'catalog', host: `${name}.cache.amazonaws.com`, tls: true }];
   const entries = [entry(5, 'function', 'touch', { connections })];
   expect(n28.check({ entries, config, truth }).map(({ id }) => id)).toEqual(broken);

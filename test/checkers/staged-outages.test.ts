@@ -1,6 +1,6 @@
 import type { Entry } from '../../sandbox/history.ts';
 import { at, east, ended, entry, failover, fault, instant, west } from './a-run.ts';
-import { accepts, refuses } from './judged.ts';
+import { testNonViolations, testViolations } from './checker-cases.ts';
 
 /** N30: the write pauses in a game day with an outage, and its verdict. */
 const paused = (region: string, [from, until]: readonly [number, number], more = {}): Entry => {
@@ -19,7 +19,7 @@ const judged = (isLossless: boolean): Entry[] => [
 ];
 const noLimit = { gameDays: { home: east, soak: 0, criteria: { outage: 180 } } };
 
-refuses([
+testViolations([
   ['N30', 'the configuration allows no outage', inOrder, 'it does not allow a staged outage', noLimit],
   ['N30', 'the secondary is paused first', [...primary, paused(west, [9, 20])], 'its primary was not paused'],
   ['N30', 'a write is still on its way', [...primary, paused(west, [11, 20], { isBehind: true })], 'it was missing'],
@@ -28,7 +28,7 @@ refuses([
   ['N30', 'the verdict denies a loss', judged(true), 'reported no lost writes', wrote(9, false)],
 ]);
 
-accepts([
+testNonViolations([
   ['N30', 'the secondary is paused last, and released first', inOrder, wrote(9)],
   [
     'N30',

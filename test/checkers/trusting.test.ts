@@ -14,7 +14,7 @@ import {
   west,
   without,
 } from './a-run.ts';
-import { accepts, refuses } from './judged.ts';
+import { testNonViolations, testViolations } from './checker-cases.ts';
 
 /** N21 to N24, N27 and N28: what functions do with events, names, endpoints, secrets and backups. */
 const starts = (datastore: string): Entry[] => [
@@ -50,7 +50,7 @@ const sentTo = (host: string): Entry[] => [
   entry(5, 'function', 'failover-touch-sessions', { connections: [{ cache: 'sessions', host, tls: false }] }),
 ];
 
-refuses([
+testViolations([
   ['N28', 'a function is sent to a foreign host', sentTo('cache.example.org'), 'ElastiCache does not report'],
   [
     'N21',
@@ -104,7 +104,7 @@ refuses([
   ['N24', 'an escaped control character in a log', [log('{"reason":"\\u001b[2J"}')], 'contains a control character'],
 ]);
 
-accepts([
+testNonViolations([
   ['N28', 'a function is sent to the cluster of another Region', sentTo(hostOf(east))],
   ['N21', 'an alarm that was read back', starts('sessions')],
   ['N22', 'a hostile name in a message to operators', [...failover(), tells], { hostile }],

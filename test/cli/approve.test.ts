@@ -4,12 +4,12 @@ import { outcome, state } from '../report/a-source.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { aRun, arnOf } from '../support/run.ts';
 import { instant, west } from '../support/sessions.ts';
-import { cleanUp, fakeAws, gdfOn, keys } from './laptop.ts';
+import { cleanUp, fakeAws, keys, runGdfAgainst } from './laptop.ts';
 
 afterAll(cleanUp);
 
 /** The AWS responses while a run in us-west-2 is waiting for approval. */
-const whileAsked = (): Readonly<Record<string, object>> => {
+const pendingApprovalResponses = (): Readonly<Record<string, object>> => {
   const owner = arnOf('run-1');
   const [askedAt, expiresAt] = [0, 3_600_000].map((ms) => instant(Date.now() + ms));
   const asked = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, waives: [], lossBoundMs: 1000 };
@@ -31,9 +31,11 @@ test.each<[flags: string, typed: string, status: number, sent: string[]]>([
   ['--by ada', 'yes', 2, []],
   ['--by ada --dry-run --yes', '', 0, []],
 ])('gdf approve %s with "%s" typed exits with %d and sends %j', async (flags, TYPED, status, sent) => {
-  const answers = whileAsked();
+  const answers = pendingApprovalResponses();
   const aws = await fakeAws(({ action }) => answers[action] && [200, JSON.stringify(answers[action])]);
-  const ran = await gdfOn(aws, `approve sessions --region ${west} ${flags}`, { environment: { ...keys, TYPED } });
+  const ran = await runGdfAgainst(aws, `approve sessions --region ${west} ${flags}`, {
+    environment: { ...keys, TYPED },
+  });
   expect(ran).toMatchObject({ status });
   expect(aws.calls.map(({ action }) => action).filter((action) => action.startsWith('SendTask'))).toEqual(sent);
 });
@@ -63,13 +65,15 @@ test.each<[when: string, flags: string, screen: object, ends: RegExp]>([
   ['does not wait with --yes', ' --yes', { COLUMNS: '80' }, hint],
   ['does not wait with --json', ' --json', { COLUMNS: '80' }, /"answer": "approved"\n}\n$/],
 ])('gdf approve %s', async (_, flags, screen, ends) => {
-  const answers = { ...whileAsked() };
+  const answers = { ...pendingApprovalResponses() };
   const aws = await fakeAws(({ action }) => {
     if (action === 'SendTaskSuccess') answers.GetExecutionHistory = afterApproval();
     return answers[action] && [200, JSON.stringify(answers[action])];
   });
   const environment = { ...keys, ...screen, TYPED: 'sessions' };
-  const { out, err, status } = await gdfOn(aws, `approve sessions --region ${west} --by ada${flags}`, { environment });
+  const { out, err, status } = await runGdfAgainst(aws, `approve sessions --region ${west} --by ada${flags}`, {
+    environment,
+  });
   expect({ out, status }).toEqual({ out: expect.stringMatching(ends), status: 0 });
   expect(err).not.toContain('OpenIncident');
   expect(err.includes('0 s  PromoteRegion')).toBe(flags === '' && 'COLUMNS' in screen);

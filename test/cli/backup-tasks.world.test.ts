@@ -1,11 +1,11 @@
 import { DeleteReplicationGroupCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
-import { cacheOf } from '../../functions/backups/catalog.ts';
+import { getBackedUpCache } from '../../functions/backups/catalog.ts';
 import type { Client } from '../../sandbox/drill/clients/redis-client.ts';
-import { withPublished } from '../../sandbox/drill/restore/published.ts';
+import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
 import { runGdf } from './run-gdf.ts';
@@ -15,17 +15,17 @@ import { runGdf } from './run-gdf.ts';
  * home Region.
  */
 let world: World;
-let hurrying: NodeJS.Timeout;
+let clockSkipper: NodeJS.Timeout;
 beforeAll(async () => {
-  const catalog = cacheOf(demo, 'catalog');
+  const catalog = getBackedUpCache(demo, 'catalog');
   const restore = { ...catalog.restore, [east]: { subnetGroup: 'caches', securityGroups: ['sg-0a0a0a0a0a0a0a0a0'] } };
   const config = { ...demo, datastores: {}, backups: { catalog: { ...catalog, restore } } };
-  const assembly = await assemblyOf(config);
+  const assembly = await getCloudAssembly(config);
   world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never', maxWorkers: 30 });
-  hurrying = setInterval(skipWaits, 100);
+  clockSkipper = setInterval(skipWaits, 100);
 });
 afterAll(() => {
-  clearInterval(hurrying);
+  clearInterval(clockSkipper);
   return world.stop();
 });
 
@@ -64,10 +64,10 @@ const deleteAsPrinted = async (text: string): Promise<void> => {
 };
 
 const inCache = <T>(region: string, work: (client: Client) => Promise<T>): Promise<T> =>
-  withPublished(world, { cache: 'catalog', region }, work);
+  withPublishedClient(world, { cache: 'catalog', region }, work);
 
 /** Returns the value and expiry time of each of the application's keys. */
-const contentsOf = async (client: Client) => {
+const readContents = async (client: Client) => {
   const keys = (await client.keys('app:*')).sort();
   return Promise.all(keys.map(async (key) => [key, await client.get(key), await client.pexpiretime(key)]));
 };
@@ -78,7 +78,7 @@ const write = (region: string, value: string) =>
     await client.mset('app:plain', value, `app:${value}`, 'new');
     await client.set('app:expiring', value, 'EX', 3600);
     await client.wait(1, 10_000);
-    return contentsOf(client);
+    return readContents(client);
   });
 
 test('a rollback in the same Region, a move and a failback each preserve the values and expiry times', async () => {
@@ -90,14 +90,14 @@ test('a rollback in the same Region, a move and a failback each preserve the val
   const rollback = `restore --backup ${backups[0].backup} --region ${east} --yes`;
   await deleteAsPrinted(await gdf(rollback, 1));
   await gdf(rollback);
-  expect(await inCache(east, contentsOf)).toEqual(good);
+  expect(await inCache(east, readContents)).toEqual(good);
 
   const atHome = await write(east, 'home');
   const moved = await gdf('restore --fresh --yes');
-  expect(await inCache(west, contentsOf)).toEqual(atHome);
+  expect(await inCache(west, readContents)).toEqual(atHome);
 
   const away = await write(west, 'away');
   await deleteAsPrinted(moved);
   await gdf(`restore --fresh --region ${east} --yes`);
-  expect(await inCache(east, contentsOf)).toEqual(away);
+  expect(await inCache(east, readContents)).toEqual(away);
 });

@@ -1,11 +1,16 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { cacheReadiness, cacheReadinessRow, outageLines } from '../../cli/caches/cache-readiness.ts';
-import { cacheStatusData, cacheStatusLines, leadOfCache, waysHome } from '../../cli/caches/cache-status.ts';
-import { type CacheReading, type CacheRegion, regionInUse, subjectsNamed } from '../../cli/caches/read-cache.ts';
+import { cacheReadinessRow, evaluateCacheReadiness, outageLines } from '../../cli/caches/cache-readiness.ts';
+import {
+  buildCacheHeadline,
+  cacheStatusData,
+  cacheStatusLines,
+  failbackOptions,
+} from '../../cli/caches/cache-status.ts';
+import { type CacheRegion, type CacheState, regionInUse, selectSubjects } from '../../cli/caches/read-cache.ts';
 import { rowLines } from '../../cli/ready/readiness.ts';
 import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
-import { type Line, rendered } from '../../cli/text.ts';
+import { type Line, renderLine } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
@@ -41,7 +46,7 @@ const dark = { outcome: 'dark', detail: 'no response' } as const;
 const lost = { cluster: dark, published: dark, notes: dark };
 const outage = { since: ago(hourMs), told: [], revision: 1 };
 
-const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = {}): CacheReading => {
+const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = {}): CacheState => {
   const both = { published: answered(aDoubt.parameter), ...notes() };
   const regions = [
     { region: home, cluster: answered({ status: 'available' }), ...both, ...here },
@@ -58,7 +63,7 @@ const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = 
   };
 };
 /** Clients use the restored cluster, and the old cluster still exists in the home Region. */
-const restored = (there: Partial<CacheRegion> = {}): CacheReading => {
+const restored = (there: Partial<CacheRegion> = {}): CacheState => {
   const published = answered({ ...aDoubt.parameter, primaryRegion: away, epoch: { counter: 2, region: away } });
   return reading(
     { published, cluster: answered({ status: 'available' }), ...notes({ tests: {} }), ...there },
@@ -70,8 +75,8 @@ const unwatchedSince = (ms: number) => ({
   watchAlarm: 'INSUFFICIENT_DATA' as const,
   published: answered({ ...aDoubt.parameter, promotedAt: ago(ms) }),
 });
-const todoOf = (read: CacheReading): string => printed(leadOfCache(read, '').todo);
-const textOf = (lines: readonly Line[]): string => lines.map((line) => rendered(line, false)).join('\n');
+const todoOf = (read: CacheState): string => printed(buildCacheHeadline(read, '').todo);
+const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 test.each([
   [/us-east-1 is in use.*Nothing to do.*3 hours old +passed 3 days ago, in 12 min/s, true, reading()],
@@ -181,7 +186,7 @@ test.each([
   [/has not run a check for 3 hours/, false, notes({ check: { ...check, checkedAt: ago(3 * hourMs) } })],
   [/journal cannot be read/, false, { notes: dark }],
 ])('gdf ready for a cache prints %s', (words, isReady, there) => {
-  const all = cacheReadiness(reading(there));
+  const all = evaluateCacheReadiness(reading(there));
   const session = { config, flags: ' --sandbox', awsFlags: '' };
   expect(textOf(all.flatMap((readiness) => rowLines(config, cacheReadinessRow(session, { readiness, now }))))).toMatch(
     words,
@@ -213,13 +218,13 @@ test.each([
 ] as const)(
   'the name %s with %j selects the right datastores and caches, and determines whether caches count',
   (name, asked, shown) => {
-    const { datastores, caches } = subjectsNamed(config, name, asked);
+    const { datastores, caches } = selectSubjects(config, name, asked);
     expect([datastores.length, caches.shown.length, caches.doCount]).toEqual(shown);
   },
 );
 
 test('after a restore, gdf ready evaluates the Region that clients left, and does not suggest a test in the active Region', () => {
-  const found = cacheReadiness(restored());
+  const found = evaluateCacheReadiness(restored());
   expect(
     found.map(({ region, isReady, findings }) => [region, isReady, findings.map(({ subject }) => subject)]),
   ).toEqual([
@@ -234,7 +239,7 @@ test('gdf ready does not suggest a test while a cluster blocks it, even if a par
     found: answered({ status: 'available' }),
   }));
   const here = { both, backup: answered(manifest), ...notes({ tests: {} }) };
-  const [atHome] = cacheReadiness({ ...reading({ published: dark }, here), cache: withSpare });
+  const [atHome] = evaluateCacheReadiness({ ...reading({ published: dark }, here), cache: withSpare });
   expect(atHome?.findings.map(({ todo }) => todo)).toEqual([
     expect.stringMatching(/^Do not change anything yet/),
     expect.stringMatching(/^A test cannot start/),
@@ -245,11 +250,11 @@ test.each([
   [1, undefined],
   [0, aRun],
 ])('gdf status offers %i ways to fail back (none during a restore)', (count, run) => {
-  expect(waysHome({ ...restored(), cache: withSpare, run }, '')).toHaveLength(count);
+  expect(failbackOptions({ ...restored(), cache: withSpare, run }, '')).toHaveLength(count);
 });
 
 test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {
-  const [found] = cacheReadiness(reading({}, notes({ differences: ['StandbyAway (us-west-2)'] })));
+  const [found] = evaluateCacheReadiness(reading({}, notes({ differences: ['StandbyAway (us-west-2)'] })));
   expect(found).toMatchObject({
     isReady: false,
     failure: expect.stringContaining('us-east-1 cannot reach this Region'),
@@ -257,12 +262,12 @@ test('gdf ready fails while the Region that takes the backups cannot reach the r
 });
 
 test('gdf ready fails while WatchCaches is not running in the recovery Region', () => {
-  const [found] = cacheReadiness(reading({ watchAlarm: 'ALARM' }));
+  const [found] = evaluateCacheReadiness(reading({ watchAlarm: 'ALARM' }));
   expect(found).toMatchObject({ isReady: false, failure: expect.stringContaining('caches-unwatched') });
 });
 
 test("gdf ready does not require WatchCaches for a datastore's backup, because the datastore has its own health checks", () => {
-  const [found] = cacheReadiness({ ...reading({ watchAlarm: 'ALARM' }), follows: 'sessions' });
+  const [found] = evaluateCacheReadiness({ ...reading({ watchAlarm: 'ALARM' }), follows: 'sessions' });
   expect(found?.isReady).toBe(true);
 });
 
@@ -274,18 +279,20 @@ const readOf = (...values: unknown[]) =>
     { weight: 7, arbitrary: fc.constantFrom(...values) },
     { weight: 1, arbitrary: fc.constantFrom(dark, denied) },
   );
-const inTheWay = { ...finding('RestoreWouldFail', 'cluster'), todo: 'delete it' };
+const blockingCluster = { ...finding('RestoreWouldFail', 'cluster'), todo: 'delete it' };
 const parts = {
   cluster: readOf(...[undefined, { status: 'available', backup: 'b' }, { status: 'deleting' }].map(answered)),
   published: readOf(answered(undefined), parameterOf(home), parameterOf(home), parameterOf(away)),
-  notes: readOf(...[{}, { outage }, { check: { ...check, findings: [inTheWay] } }].map((more) => notes(more).notes)),
+  notes: readOf(
+    ...[{}, { outage }, { check: { ...check, findings: [blockingCluster] } }].map((more) => notes(more).notes),
+  ),
   watchAlarm: fc.constantFrom('OK', 'OK', 'OK', 'OK', 'ALARM', 'unread'),
 };
 const readings = fc
   .tuple(fc.record({ ...parts, backup: readOf(answered(manifest), answered(undefined)) }), fc.record(parts))
   .map(([there, here]) => reading(there as Partial<CacheRegion>, here as Partial<CacheRegion>));
 
-const factsOf = ({ regions }: CacheReading) => {
+const factsOf = ({ regions }: CacheState) => {
   const own = regions.find(({ region }) => region === regionInUse(regions));
   const other = own && regions.find((each) => each !== own);
   const isAllRead = !/"(dark|refused|unread)"/.test(JSON.stringify(regions));
@@ -303,7 +310,7 @@ const factsOf = ({ regions }: CacheReading) => {
 
 const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
   const session = { config, flags: '', awsFlags: '' };
-  const ready = cacheReadiness(read).flatMap((readiness) =>
+  const ready = evaluateCacheReadiness(read).flatMap((readiness) =>
     rowLines(config, cacheReadinessRow(session, { readiness, now })),
   );
   return { status: todoOf(read), ready: textOf(ready), ...factsOf(read) };
@@ -322,9 +329,9 @@ test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf
   ['ready', /delete it/, 'that clients use another cluster', (is) => is.isServed && is.spare],
   ['ready', /Fail back to the home Region/, 'a cluster in the home Region', (is) => is.isAllRead && is.spare],
 ])('for any input, gdf %s prints %s only if it has observed %s', (command, words, _, isShown) => {
-  const saying = advised.filter((each) => words.test(each[command]));
-  expect(saying.length).toBeGreaterThan(0);
-  expect(saying.find((each) => !isShown(each))).toBeUndefined();
+  const matching = advised.filter((each) => words.test(each[command]));
+  expect(matching.length).toBeGreaterThan(0);
+  expect(matching.find((each) => !isShown(each))).toBeUndefined();
 });
 
 test('if gdf cannot read anything about a cache, it suggests a longer timeout', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { onWrongClusterMode } from '../../cli/ready/cluster-mode.ts';
+import { clusterModeMismatchWarning } from '../../cli/ready/cluster-mode.ts';
 
 const region = (value: object | undefined) => ({ published: Object({ outcome: 'answered', value }) });
 const [withMode, without] = [region({ configuration: 'host' }), region({ primary: 'host' })];
@@ -12,7 +12,7 @@ test.each([
   [undefined, [without], undefined],
   [true, [region(undefined), dark], undefined],
 ])('gdf ready flags clusterMode only if a published endpoint contradicts it (%#)', (clusterMode, regions, remedy) => {
-  expect(onWrongClusterMode({ path: 'backups.carts', clusterMode, regions })).toEqual(
+  expect(clusterModeMismatchWarning({ path: 'backups.carts', clusterMode, regions })).toEqual(
     remedy ? [expect.stringMatching(`^backups.carts.clusterMode: .*${remedy}$`)] : [],
   );
 });

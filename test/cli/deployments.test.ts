@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { chosenConfig, deploymentNotice } from '../../cli/config.ts';
-import { droppedFrom, refuseOtherDeployment } from '../../cli/export/write-export.ts';
-import { select } from '../../cli/init/select.ts';
+import { deploymentNotice, readSelectedConfig } from '../../cli/config.ts';
+import { assertSameDeployment, listDroppedNames } from '../../cli/export/write-export.ts';
+import { selectCaches } from '../../cli/init/select.ts';
 import demo from '../../failover.config.ts';
 import { print } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
@@ -12,7 +12,7 @@ import { defineConfig } from '../../functions/contract/define-config.ts';
 import * as errors from '../../functions/contract/errors.ts';
 import { renderPage } from '../../functions/paging/pages/page.ts';
 import { differences, findings, restoreFindings } from '../../functions/problems/catalogue.ts';
-import { remedyOf } from '../../functions/shared/errors.ts';
+import { getRemedy } from '../../functions/shared/errors.ts';
 import { allPages } from '../functions/paging/a-page-of-each-kind.ts';
 import { copyFor } from '../support/deployments.ts';
 import { misdirectedIn } from '../support/misdirected.ts';
@@ -37,7 +37,7 @@ test.each([
   ['shop', 'shop'],
   ['staging', 'staging'],
 ])('in a folder with several configurations, --deployment %s selects the one for %s', async (deployment, name) => {
-  expect(await chosenConfig({ deployment })).toMatchObject({ name });
+  expect(await readSelectedConfig({ deployment })).toMatchObject({ name });
 });
 
 test.each([
@@ -45,7 +45,7 @@ test.each([
   [{ deployment: 'copied' }, 'failover.copied.config.json belongs to the unnamed deployment'],
   [{ deployment: 'shop', config: 'failover.staging.config.json' }, 'belongs to the deployment staging'],
 ])('gdf never uses a configuration for a different deployment than %j', async (choice, line) => {
-  await expect(chosenConfig(choice)).rejects.toThrow(line);
+  await expect(readSelectedConfig(choice)).rejects.toThrow(line);
 });
 
 test('without the option, gdf reports which deployment it is using and lists the other files', () => {
@@ -58,12 +58,12 @@ test('without the option, gdf reports which deployment it is using and lists the
 });
 
 test('an export lists what the previous export protected but it does not', () => {
-  expect([demo, staging].map((config) => droppedFrom(folder, config))).toEqual([[], ['sessions', 'catalog']]);
+  expect([demo, staging].map((config) => listDroppedNames(folder, config))).toEqual([[], ['sessions', 'catalog']]);
 });
 
 test("an export does not overwrite another deployment's export", () => {
-  refuseOtherDeployment(folder, demo);
-  expect(() => refuseOtherDeployment(folder, staging)).toThrow('contains the export of the unnamed deployment');
+  assertSameDeployment(folder, demo);
+  expect(() => assertSameDeployment(folder, staging)).toThrow('contains the export of the unnamed deployment');
 });
 
 test.each(['', 'Staging', 'pre-prod', '1st', 'thirteenchars', 'failover2', 'awsprod', 'ssm'])(
@@ -71,18 +71,18 @@ test.each(['', 'Staging', 'pre-prod', '1st', 'thirteenchars', 'failover2', 'awsp
   (name) => expect(() => defineConfig({ ...demo, name })).toThrow(/^name: expected [^\n]+$/),
 );
 
-const adviceIn = (deployment: Config): string =>
+const collectAdvice = (deployment: Config): string =>
   [
     // A function gets its execution ARN from AWS, and the test page gets its alarm name from the configuration.
     ...allPages.map(([, page]) =>
       renderPage(page, deployment).body.replace(/\S*arn:aws:states:\S+|using the \S+ alarm/g, ''),
     ),
     ...[differences, findings, restoreFindings].flatMap(Object.values).map(({ todo = '' }) => print(deployment, todo)),
-    ...Object.keys(errors).map((name) => print(deployment, remedyOf(name) ?? '')),
+    ...Object.keys(errors).map((name) => print(deployment, getRemedy(name) ?? '')),
   ].join('\n');
 
 test('all advice targets its own deployment, and gdf accepts its commands', async () => {
-  const [advice, directed] = [adviceIn(demo), adviceIn(staging)];
+  const [advice, directed] = [collectAdvice(demo), collectAdvice(staging)];
   expect(misdirectedIn(advice).length).toBeGreaterThan(20);
   expect(misdirectedIn(directed)).toEqual([]);
   expect(directed.match(/^\{.*/gm)).toEqual(advice.match(/^\{.*/gm));
@@ -94,7 +94,7 @@ const clusters = [{ region: 'us-east-1', group: {}, vpc: '', subnets: [], securi
 const all = ['ldgnf-sessions', 'ldgnf-test', 'ldgnf-carts'].map((id) => ({ id, clusters }));
 const deployed = [{ region: 'us-east-1', name: 'sessions', deployment: undefined }];
 const choices = { all, deployed, candidates: [], leftOut: [], hasDatastore: true, withCaches: [] };
-const selected = (typed: readonly string[]) => select(choices, { typed, wantsAll: false, deployment: 'trial' });
+const selected = (typed: readonly string[]) => selectCaches(choices, { typed, wantsAll: false, deployment: 'trial' });
 
 test.each([
   [[], ['ldgnf-test', 'ldgnf-carts']],

@@ -1,18 +1,18 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { whereToRead } from '../../cli/audience.ts';
 import { readEntries } from '../../cli/explain/entries.ts';
 import { entryLines } from '../../cli/explain/entry-lines.ts';
 import { lookUp } from '../../cli/explain/look-up.ts';
-import { readSections, sectionsOf } from '../../cli/explain/manual.ts';
-import { rendered } from '../../cli/text.ts';
+import { parseManualSections, readSections } from '../../cli/explain/manual.ts';
+import { runbookReference } from '../../cli/format-advice.ts';
+import { renderLine } from '../../cli/text.ts';
 import * as errors from '../../functions/contract/errors.ts';
 import { HoldName } from '../../functions/contract/execution.ts';
 import { subjectPrefixes } from '../../functions/contract/page.ts';
 import { Guard } from '../../functions/contract/request.ts';
 import { situations } from '../../functions/health/situation.ts';
 import { differences, findings, restoreFindings } from '../../functions/problems/catalogue.ts';
-import { nameOf, reasonOf, sectionOf } from '../../functions/problems/problem.ts';
+import { getAlertName, getRunbookHeading, toProblemName } from '../../functions/problems/problem.ts';
 import { alarms } from '../../script/write-runbook.ts';
 import { codeUnder, pageOf } from '../docs/markdown.ts';
 import { releasedAnchors } from '../docs/released-anchors.ts';
@@ -24,9 +24,9 @@ const entries = readEntries();
 const titles = (typed: string) => lookUp(entries, typed).map(({ title }) => title);
 
 test('each problem is explained, with or without a suffix on its name', () => {
-  for (const reason of Object.keys({ ...differences, ...findings, ...restoreFindings }).map(reasonOf))
+  for (const reason of Object.keys({ ...differences, ...findings, ...restoreFindings }).map(toProblemName))
     for (const suffix of [undefined, 'us-east-1', 'false epoch'])
-      expect(titles(nameOf({ reason, of: suffix }))).toContain(sectionOf(reason));
+      expect(titles(getAlertName({ reason, of: suffix }))).toContain(getRunbookHeading(reason));
 });
 
 test('each guard, hold and error is explained, regardless of case', () => {
@@ -125,7 +125,7 @@ test('only the start of a very long argument is read, and the error gives its fu
 test('entries contain no leftover Markdown, and all their links resolve', () => {
   const prose = entries
     .flatMap((entry) => entryLines(entry, { entries, found: [entry], flags: '' }))
-    .flatMap((line) => (typeof line === 'object' && 'code' in line ? [] : [rendered(line, false)]));
+    .flatMap((line) => (typeof line === 'object' && 'code' in line ? [] : [renderLine(line, false)]));
   expect(prose.filter((line) => /\]\(|\*\*|<!--|<a id|```|^ *\||^#/.test(line))).toEqual([]);
   const targets = prose.flatMap((line) => /^\[\d+\] +(.*)/.exec(line)?.[1] ?? []);
   expect(targets.length).toBeGreaterThan(100);
@@ -144,7 +144,9 @@ test('in a narrow terminal, the break-glass block is printed byte for byte and t
 });
 
 test('a checkout with Windows line endings prints the same commands', () => {
-  expect(sectionsOf(pageOf('docs/runbook.md').text.replaceAll('\n', '\r\n'))).toEqual(readSections('runbook.md'));
+  expect(parseManualSections(pageOf('docs/runbook.md').text.replaceAll('\n', '\r\n'))).toEqual(
+    readSections('runbook.md'),
+  );
 });
 
 test('gdf explain does not read a configuration, and can print JSON', async () => {
@@ -169,7 +171,11 @@ test('without an argument, gdf explain lists the names, and the shell completes 
 });
 
 test('gdf refers to gdf explain unless the configuration has a runbook URL', () => {
-  expect(whereToRead({ account: '1' }, 'RolesUnclear')).toBe('script/gdf explain RolesUnclear');
-  expect(whereToRead({ account: '1', name: 'x' }, 'Break glass')).toBe('script/gdf explain break-glass --deployment x');
-  expect(whereToRead({ account: '1', runbook: 'https://wiki/r' }, 'Break glass')).toBe('https://wiki/r#break-glass');
+  expect(runbookReference({ account: '1' }, 'RolesUnclear')).toBe('script/gdf explain RolesUnclear');
+  expect(runbookReference({ account: '1', name: 'x' }, 'Break glass')).toBe(
+    'script/gdf explain break-glass --deployment x',
+  );
+  expect(runbookReference({ account: '1', runbook: 'https://wiki/r' }, 'Break glass')).toBe(
+    'https://wiki/r#break-glass',
+  );
 });

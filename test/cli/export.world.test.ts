@@ -17,27 +17,27 @@ import { afterAll, expect, test } from '@jest/globals';
 import { FileSystem } from 'aws-cdk-lib';
 import { unzipSync } from 'fflate';
 import { deployScript } from '../../cli/export/deploy-script.ts';
-import { exportOf, type Files, templateBytes } from '../../cli/export/export-files.ts';
+import { buildExportFiles, type Files, templateBytes } from '../../cli/export/export-files.ts';
 import { attributesFile, indexFile, moduleFile, scriptFile } from '../../cli/export/export-index.ts';
-import { onOtherLayout } from '../../cli/export/export-stacks.ts';
-import { changesIn, writeExport } from '../../cli/export/write-export.ts';
+import { layoutChangeWarning } from '../../cli/export/export-stacks.ts';
+import { diffExport, writeExport } from '../../cli/export/write-export.ts';
 import config from '../../failover.config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { synthesise } from '../../infra/synthesise.ts';
 import { type Assembly, readAssembly } from '../../sandbox/cloudformation.ts';
-import { assemblyOf, freshAssembly } from '../../sandbox/world.ts';
+import { freshAssembly, getCloudAssembly } from '../../sandbox/world.ts';
 import { pathOf } from '../support/path-of.ts';
 import { pluginsForTofu, providersIn } from '../support/plugins-for-tofu.ts';
 
 const { directory } = await freshAssembly();
-const { index, files } = exportOf(directory, config);
+const { index, files } = buildExportFiles(directory, config);
 const root = mkdtempSync(path.join(tmpdir(), 'gdf-export-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 const exportTo = (name: string, these: Files = files): string => {
   const folder = path.join(root, name);
-  writeExport(folder, these, changesIn(folder, these));
+  writeExport(folder, these, diffExport(folder, these));
   return folder;
 };
 const write = (file: string, text: string, mode = 0o644): void => {
@@ -65,9 +65,9 @@ const deployed = ({ stacks, assets }: Assembly) =>
   );
 
 test('an export has the same resources and code as cdk synth, and does not depend on cdk bootstrap', async () => {
-  expect(deployed(readAssembly(await assemblyOf(config, exported)))).toEqual(deployed(readAssembly(directory)));
+  expect(deployed(readAssembly(await getCloudAssembly(config, exported)))).toEqual(deployed(readAssembly(directory)));
   for (const { template } of index.stacks) expect(String(files.get(template))).not.toMatch(/hnb659fds|Bootstrap/);
-  await expect(assemblyOf({ ...config, pageTo: [] }, exported)).rejects.toThrow('a different configuration');
+  await expect(getCloudAssembly({ ...config, pageTo: [] }, exported)).rejects.toThrow('a different configuration');
 });
 
 /** The files in an export's only zip. */
@@ -81,7 +81,7 @@ const unzipped = (these: Files) => {
 
 test('an export has one zip of at most 2 MB, in which changing a setting only changes config.json', async () => {
   const changed = { ...config, tags: { team: 'cache' } };
-  const [before, after] = [unzipped(files), unzipped(exportOf(await synthesise(changed), changed).files)];
+  const [before, after] = [unzipped(files), unzipped(buildExportFiles(await synthesise(changed), changed).files)];
   expect([...after.keys()]).toEqual([...before.keys()]);
   expect([...after].flatMap(([name, bytes]) => (before.get(name)?.equals(bytes) ? [] : name))).toEqual(['config.json']);
   expect(String(after.get('config.json'))).toBe(`${JSON.stringify(changed, undefined, 2)}\n`);
@@ -96,13 +96,13 @@ test("an export only replaces and removes the previous export's files", () => {
   const folder = exportTo('shared');
   expect(globSync(['**/*.*', '.*'], { cwd: folder }).sort()).toEqual([...others, ...files.keys()].sort());
   expect(others.map((file) => readFileSync(path.join(folder, file), 'utf8'))).toEqual(others.map(() => 'before'));
-  expect(changesIn(folder, files)).toEqual({ write: [], remove: [] });
+  expect(diffExport(folder, files)).toEqual({ write: [], remove: [] });
 });
 
 test('an export warns if compact differs from the previous export', () => {
   const folder = path.join(root, 'layout');
   const warnings = () =>
-    [undefined, false, true].map((compact) => onOtherLayout(folder, { ...config, compact })?.split('.')[0]);
+    [undefined, false, true].map((compact) => layoutChangeWarning(folder, { ...config, compact })?.split('.')[0]);
   expect(warnings()).toEqual([undefined, undefined, undefined]);
   write(`layout/${indexFile}`, JSON.stringify({ stacks: [], configuration: {} }));
   expect(warnings()).toEqual([undefined, undefined, 'The previous export had compact off']);
@@ -124,7 +124,7 @@ test('an export replaces a symlink without touching its target', () => {
   symlinkSync(path.join(root, 'elsewhere.tf'), link);
   const folder = exportTo('linked');
   expect(readFileSync(path.join(root, 'elsewhere.tf'), 'utf8')).toBe('mine');
-  expect(changesIn(folder, files).write).toEqual([]);
+  expect(diffExport(folder, files).write).toEqual([]);
 });
 
 test('an export includes a .gitattributes for its text files, but never changes an existing one', () => {
@@ -152,7 +152,7 @@ test('changing only the revision changes an output in each stack, so CloudFormat
   }
 });
 
-const noting = `#!/bin/sh
+const recordingAws = `#!/bin/sh
 case $2 in
   get-caller-identity) echo "$ACCOUNT" ;;
   describe-stacks) echo "$STATUS" ;;
@@ -165,7 +165,7 @@ esac`;
  * other calls.
  */
 const deploy = (args: string[], answers = {}, folder = exported) => {
-  write('bin/aws', noting, 0o755);
+  write('bin/aws', recordingAws, 0o755);
   const env = { PATH: `${path.join(root, 'bin')}:/usr/bin:/bin`, ACCOUNT: config.account, ...answers };
   return spawnSync(path.join(folder, scriptFile), args, { env, encoding: 'utf8' });
 };
@@ -204,7 +204,7 @@ test('the script reports a datastore that was removed from the configuration, an
 
 test('the script only replaces another configuration if --remove lists each of its datastores', () => {
   const touched = ['carts', 'session'].map(names.touchCache);
-  const answers = { FUNCTIONS: [namesIn(config).reconcile, ...touched].join('\t') };
+  const answers = { FUNCTIONS: [deploymentNames(config).reconcile, ...touched].join('\t') };
   const refused = deploy([], answers);
   expect(refused).toMatchObject({ status: 2, stdout: '' });
   expect(refused.stderr).toMatch(/protection.*: carts session\n.* --remove=carts --remove=session\n$/);

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { cachesIn } from '../../cli/init/caches-in.ts';
-import { fitForBackups, leftOutOf } from '../../cli/init/left-out.ts';
-import { networkAbroad } from '../../cli/init/network-abroad.ts';
+import { normaliseCaches } from '../../cli/init/normalise-caches.ts';
+import { chooseRecoveryNetwork } from '../../cli/init/recovery-network.ts';
+import { listBackupCandidates, listUnsupportedCaches } from '../../cli/init/unsupported-caches.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { away, cache, datastore, home, init, keyIn, node, serverless, subnets, toAway, user } from './mock-account.ts';
 
@@ -88,11 +88,11 @@ test('a serverless cache with the same id as a member is neither mistaken for th
   expect(err).toMatch(/needs its own deployment: \S*gdf init sessions-use1 --deployment NAME/);
 });
 
-type Lists = Parameters<typeof cachesIn>[1];
-const estateOf = (lists: Partial<Lists>, region = home) => ({
+type Lists = Parameters<typeof normaliseCaches>[1];
+const buildInventory = (lists: Partial<Lists>, region = home) => ({
   region,
   globals: [],
-  ...cachesIn(region, { groups: [], nodes: [], serverless: [], networks: [], ...lists }),
+  ...normaliseCaches(region, { groups: [], nodes: [], serverless: [], networks: [], ...lists }),
 });
 const aNode = (more: object) => ({ nodes: [{ CacheClusterId: 'old', Engine: 'valkey', ...more }] });
 const aServerless = (more: object) => ({ serverless: [{ ServerlessCacheName: 'jobs', Engine: 'redis', ...more }] });
@@ -125,10 +125,12 @@ test.each<[string, Partial<Lists>, string?]>([
   ],
   ['a restored cache', aServerless({ Description: 'carts, restored from carts-1' }), 'belongs to the deployed'],
 ])('gdf init includes a cache of any kind, or explains why not: %s', (_, lists, why = undefined) => {
-  const estates = [estateOf(lists)];
+  const inventories = [buildInventory(lists)];
   const deployed = [{ region: home, name: 'carts', deployment: undefined }];
-  expect(leftOutOf(estates, deployed).map((each) => each.why)).toEqual(why ? [expect.stringContaining(why)] : []);
-  expect(fitForBackups(estates, deployed).filter(({ kind }) => kind)).toHaveLength(why ? 0 : 1);
+  expect(listUnsupportedCaches(inventories, deployed).map((each) => each.why)).toEqual(
+    why ? [expect.stringContaining(why)] : [],
+  );
+  expect(listBackupCandidates(inventories, deployed).filter(({ kind }) => kind)).toHaveLength(why ? 0 : 1);
 });
 
 const groupOf = (CacheSubnetGroupName: string, zones: string) => ({
@@ -157,15 +159,18 @@ test.each<[string, Partial<Lists>, string[]]>([
   ],
   ['none of peers that differ', { serverless: peersIn('subnet-a', 'subnet-b') }, []],
 ])("a serverless cache's subnets in the recovery Region are %s", (_, lists, expected) => {
-  const { clusters } = estateOf({ ...aServerless({ SubnetIds: ['subnet-0'] }), networks: [groupOf('caches', 'ab')] });
-  const networks = clusters.map((cluster) => networkAbroad({ cluster, away }, [estateOf(lists, away)]));
+  const { clusters } = buildInventory({
+    ...aServerless({ SubnetIds: ['subnet-0'] }),
+    networks: [groupOf('caches', 'ab')],
+  });
+  const networks = clusters.map((cluster) => chooseRecoveryNetwork({ cluster, away }, [buildInventory(lists, away)]));
   expect(networks).toMatchObject([{ subnets: expected }]);
 });
 
 test('gdf init warns about a recovery Region that does not list serverless caches', () => {
-  const { clusters } = estateOf(aServerless({}));
-  const estates = [estateOf({ serverless: undefined }, away)];
-  expect(clusters.flatMap((cluster) => networkAbroad({ cluster, away }, estates).reasons)).toContainEqual(
+  const { clusters } = buildInventory(aServerless({}));
+  const inventories = [buildInventory({ serverless: undefined }, away)];
+  expect(clusters.flatMap((cluster) => chooseRecoveryNetwork({ cluster, away }, inventories).reasons)).toContainEqual(
     expect.stringContaining('check that AWS offers them there'),
   );
 });

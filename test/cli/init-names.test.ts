@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { named, spareOf } from '../../cli/init/cache-names.ts';
+import { assignCacheNames, generateSpareId } from '../../cli/init/cache-names.ts';
 import { composeBackups } from '../../cli/init/compose-backups.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
 import type { Cluster } from '../../cli/init/inventory.ts';
@@ -40,7 +40,7 @@ test.each([
   [[clusterOf('sessions')], ['sessions-use1']],
   [[clusterOf('the-catalog-of-the-shop-in-production')], ['the-catalog-of-the-shop']],
 ])('a cache is named after its id: %#', (clusters, names) => {
-  expect(named(clusters, ['sessions']).map(({ name }) => name)).toEqual(names);
+  expect(assignCacheNames(clusters, ['sessions']).map(({ name }) => name)).toEqual(names);
 });
 
 test.each([
@@ -51,7 +51,7 @@ test.each([
   [`${'c'.repeat(38)}-b`, [], `${'c'.repeat(38)}-c`],
   [`${'c'.repeat(38)}-b-ro`, [], `${'c'.repeat(38)}-c`],
 ])('the spare for %s alongside %j is %s', (id, taken, spare) => {
-  expect(spareOf(id, new Set(taken))).toBe(spare);
+  expect(generateSpareId(id, new Set(taken))).toBe(spare);
 });
 
 test('for any ids in the account, the configuration is valid and no new id is already in use', () => {
@@ -63,19 +63,19 @@ test('for any ids in the account, the configuration is valid and no new id is al
   const ids = fc.uniqueArray(id, { minLength: 1, maxLength: 8 });
   fc.assert(
     fc.property(fc.tuple(ids, ids), (existing) => {
-      const estates = regions.map((region, at) => {
+      const inventories = regions.map((region, at) => {
         const clusters = existing[at]?.map((each) => (each.length > 40 ? nodeOf : clusterOf)(each, region)) ?? [];
         return { region, globals: [], memcached: [], subnetGroups: [network], clusters };
       });
-      const caches = named(
-        estates.flatMap(({ clusters }) => clusters),
+      const caches = assignCacheNames(
+        inventories.flatMap(({ clusters }) => clusters),
         [],
       ).map((cache) => ({
         ...cache,
         away: regions.find((region) => region !== cache.cluster.region),
         abroad: {},
       }));
-      const backups = composeBackups(caches, { estates, records: [] });
+      const backups = composeBackups(caches, { inventories, records: [] });
       defineConfig(composeConfig([], { account: '111122223333', records: [], backups }));
       for (const region of regions) {
         const all = Object.values(backups).flatMap((each) => [
@@ -111,7 +111,7 @@ test('the work to choose a name does not grow with the number of caches', () => 
         return { ReplicationGroupId: `the-catalog-of-the-shop-in-production-${index}` };
       },
     }));
-    expect(new Set(named(clusters, []).map(({ name }) => name)).size).toBe(count);
+    expect(new Set(assignCacheNames(clusters, []).map(({ name }) => name)).size).toBe(count);
     return reads / count;
   };
   expect(readsPerCache(100)).toBe(readsPerCache(10));

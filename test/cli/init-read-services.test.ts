@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { describeReadFailures } from '../../cli/init/read-failures.ts';
 import { readServices } from '../../cli/init/read-services.ts';
 import { progressLine } from '../../cli/init/search-services.ts';
-import { describeUnread } from '../../cli/init/unread.ts';
 import { manualClock } from '../support/manual-clock.ts';
 import { definitionArn, type MockService, mockEcs, service } from './mock-ecs.ts';
 
@@ -29,7 +29,7 @@ const read = async (services: readonly MockService[], denied: readonly string[] 
   await time.advance(600_000);
   const { services: found, unread } = await reading;
   const count = (wanted: string) => calls.filter(({ action }) => action === wanted).length;
-  return { found, calls, count, lines: describeUnread(unread, { account: 'unknown', isBeforeDeployment: true }) };
+  return { found, calls, count, lines: describeReadFailures(unread, { account: 'unknown', isBeforeDeployment: true }) };
 };
 
 test('250 services are read at 15 calls per second and 100 per page, without being throttled', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { missingRules } from '../../cli/init/security-rules.ts';
+import { findMissingRules } from '../../cli/init/security-rules.ts';
 import type { SecurityRule } from '../../functions/aws/ec2.ts';
 
 const connection = { region: 'us-east-1', port: 6379, subnets: ['a', 'b'], from: ['sg-1'], to: ['sg-1', 'sg-2'] };
@@ -14,12 +14,12 @@ const fromItself = {
 };
 
 /** The first group allows all egress, and the second has this inbound rule. */
-const judged = (rule: Partial<SecurityRule>, known = ranges) => {
+const evaluated = (rule: Partial<SecurityRule>, known = ranges) => {
   const groups = new Map([
     ['sg-1', { ingress: [], egress: [{ ...fromItself, protocol: '-1', groups: [], ranges: ['0.0.0.0/0'] }] }],
     ['sg-2', { ingress: [{ ...fromItself, ...rule }], egress: [] }],
   ]);
-  const { lines, isComplete } = missingRules([connection, connection], { groups, ranges: known });
+  const { lines, isComplete } = findMissingRules([connection, connection], { groups, ranges: known });
   return lines.length === 1 ? 'missing' : lines.length === 0 && (isComplete ? 'allowed' : 'unknown');
 };
 
@@ -36,10 +36,10 @@ test.each<[Partial<SecurityRule>, string]>([
   [{ groups: [], ranges: ['10.0.1.0/25', '10.0.2.0/24'] }, 'missing'],
   [{ groups: [], hasPrefixList: true }, 'unknown'],
 ])("with the inbound rule %j, the functions' access is %s", (rule, verdict) => {
-  expect(judged(rule)).toBe(verdict);
+  expect(evaluated(rule)).toBe(verdict);
 });
 
 test('no rule is reported as missing if a subnet or group could not be read', () => {
-  expect(judged({ groups: [], ranges: ['10.0.0.0/16'] }, new Map())).toBe('unknown');
-  expect(missingRules([connection], { groups: new Map(), ranges })).toEqual({ lines: [], isComplete: false });
+  expect(evaluated({ groups: [], ranges: ['10.0.0.0/16'] }, new Map())).toBe('unknown');
+  expect(findMissingRules([connection], { groups: new Map(), ranges })).toEqual({ lines: [], isComplete: false });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { named } from '../../cli/init/cache-names.ts';
-import { regionsIn, withSecondRegions } from '../../cli/init/second-region.ts';
-import { type Choices, select } from '../../cli/init/select.ts';
+import { assignCacheNames } from '../../cli/init/cache-names.ts';
+import { assignRecoveryRegions, parseRegionList } from '../../cli/init/recovery-region.ts';
+import { type AccountCaches, selectCaches } from '../../cli/init/select.ts';
 
 const region = 'us-east-1';
 const clusterOf = (id: string) => ({
@@ -11,8 +11,8 @@ const clusterOf = (id: string) => ({
   subnets: [],
   securityGroups: [],
 });
-const candidates = named(['catalog-use1', 'carts'].map(clusterOf), []);
-const mixed: Choices = {
+const candidates = assignCacheNames(['catalog-use1', 'carts'].map(clusterOf), []);
+const mixed: AccountCaches = {
   all: [{ id: 'ldgnf-sessions', clusters: [clusterOf('sessions-use1')] }],
   candidates,
   leftOut: [{ id: 'pages', region, why: 'it is Memcached' }],
@@ -23,13 +23,13 @@ const mixed: Choices = {
 const plain = { ...mixed, all: [], hasDatastore: false };
 const shopHas = (...names: string[]) => ({ deployed: names.map((name) => ({ name, region, deployment: 'shop' })) });
 
-const taken = (choices: Choices, words: readonly string[]): readonly string[] => {
+const taken = (choices: AccountCaches, words: readonly string[]): readonly string[] => {
   const typed = words.filter((word) => word !== '--all');
-  const { found, caches } = select(choices, { typed, wantsAll: words.includes('--all'), deployment: undefined });
+  const { found, caches } = selectCaches(choices, { typed, wantsAll: words.includes('--all'), deployment: undefined });
   return [...found.map(({ id }) => id), ...caches.map(({ name }) => name)];
 };
 
-test.each<[string[], string[], Choices]>([
+test.each<[string[], string[], AccountCaches]>([
   [[], ['catalog', 'carts'], plain],
   [[], ['carts'], { ...plain, ...shopHas('catalog') }],
   [[], ['ldgnf-sessions'], mixed],
@@ -40,7 +40,7 @@ test.each<[string[], string[], Choices]>([
   expect(taken(choices, words)).toEqual(names);
 });
 
-test.each<[string[], string, Choices]>([
+test.each<[string[], string, AccountCaches]>([
   [['catalgo'], 'did you mean catalog', mixed],
   [['pages'], 'pages in us-east-1 cannot be protected: it is Memcached', mixed],
   [['catalog', 'carts'], 'catalog belongs to the deployment shop', { ...plain, ...shopHas('catalog') }],
@@ -50,14 +50,16 @@ test.each<[string[], string, Choices]>([
 });
 
 test('the recovery Region must exist in the partition, be needed, and differ from the home Region', async () => {
-  expect(() => regionsIn('us-west2', region)).toThrow('did you mean us-west-2');
-  expect(() => regionsIn('us-west-2,cn-north-1', region)).toThrow("'cn-north-1'");
-  await expect(withSecondRegions([], { named: [region], mayAsk: false })).rejects.toThrow('specify them, or add --all');
-  await expect(withSecondRegions(candidates, { named: [region], mayAsk: false })).rejects.toThrow('lost together');
+  expect(() => parseRegionList('us-west2', region)).toThrow('did you mean us-west-2');
+  expect(() => parseRegionList('us-west-2,cn-north-1', region)).toThrow("'cn-north-1'");
+  await expect(assignRecoveryRegions([], { named: [region], mayAsk: false })).rejects.toThrow(
+    'specify them, or add --all',
+  );
+  await expect(assignRecoveryRegions(candidates, { named: [region], mayAsk: false })).rejects.toThrow('lost together');
 });
 
 test('if two caches have the same id, the serverless cache can only be selected on its own', () => {
-  const twins = named([clusterOf('carts'), { ...clusterOf('carts'), kind: 'serverless' }], []);
+  const twins = assignCacheNames([clusterOf('carts'), { ...clusterOf('carts'), kind: 'serverless' }], []);
   const choices = { ...plain, candidates: twins };
   expect([[], ['carts'], ['carts2']].map((words) => taken(choices, words))).toEqual([['carts'], ['carts'], ['carts2']]);
   expect(() => taken(choices, ['carts', 'carts2'])).toThrow('needs its own deployment');

@@ -1,15 +1,15 @@
 import type { ContainerDefinition } from '@aws-sdk/client-ecs';
 import { expect, test } from '@jest/globals';
 import { cacheHosts } from '../../cli/init/cache-hosts.ts';
-import { usesIn } from '../../cli/init/cache-uses.ts';
-import { cachesIn } from '../../cli/init/caches-in.ts';
+import { findCacheReferences } from '../../cli/init/cache-uses.ts';
 import { chooseServices, withServices } from '../../cli/init/choose-services.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
 import { configText } from '../../cli/init/config-text.ts';
+import { normaliseCaches } from '../../cli/init/normalise-caches.ts';
 import type { FoundService } from '../../cli/init/read-services.ts';
-import { changesOf } from '../../cli/init/service-changes.ts';
+import { listContainerChanges } from '../../cli/init/service-changes.ts';
 import { servicesText } from '../../cli/init/services-text.ts';
-import { rendered } from '../../cli/text.ts';
+import { renderLine } from '../../cli/text.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { container } from './mock-ecs.ts';
 
@@ -19,7 +19,7 @@ const [primary, reader, node] = [hostOf('master'), hostOf('replica'), hostOf('se
 const [sharded, serverless] = ['clustercfg.scores.abc123.use1.cache.amazonaws.com', 'carts-a1.serverless.example.com'];
 
 const member = (region: string) =>
-  cachesIn(region, {
+  normaliseCaches(region, {
     groups: [
       {
         ReplicationGroupId: 'sessions',
@@ -40,7 +40,7 @@ const member = (region: string) =>
     networks: [],
   }).clusters.map((each) => ({ ...each, vpc: 'vpc-1', subnets: ['subnet-1'], securityGroups: ['sg-1'] }));
 const clusters = [...member(east), ...member(west)];
-const others = cachesIn(east, {
+const others = normaliseCaches(east, {
   groups: [{ ReplicationGroupId: 'scores', ConfigurationEndpoint: { Address: sharded, Port: 7000 } }],
   nodes: [],
   serverless: [{ ServerlessCacheName: 'carts', Endpoint: { Address: serverless, Port: 6379 } }],
@@ -61,15 +61,15 @@ const found = (
   { region = east, ...more }: Partial<FoundService> = {},
 ): FoundService => ({
   ...{ region, cluster: 'production', service: 'web', controller: 'ECS', hasShortArn: false, hasExecutionRole: true },
-  containers: [containers].flat().map((each) => usesIn(each, { hosts, account, region })),
+  containers: [containers].flat().map((each) => findCacheReferences(each, { hosts, account, region })),
   ...more,
 });
 const textOf = (services: readonly FoundService[], chosen = config) =>
   servicesText(chooseServices(services, chosen), chosen)
-    .map((line) => rendered(line, false))
+    .map((line) => renderLine(line, false))
     .join('\n');
 const changeOf = (definition: ContainerDefinition, chosen = config) =>
-  chooseServices([found(definition)], chosen).flatMap((each) => changesOf(each, chosen))[0]?.change;
+  chooseServices([found(definition)], chosen).flatMap((each) => listContainerChanges(each, chosen))[0]?.change;
 const listedOf = (services: readonly FoundService[]) =>
   defineConfig(withServices(config, chooseServices(services, config))).datastores.sessions?.ecsServices;
 
@@ -100,7 +100,7 @@ test.each([
   [`${serverless}:6380`, undefined],
   [`{"host":"${primary}"}`, undefined],
 ])('the parameter equivalent to %s is %s', (value, replacement) => {
-  const uses = usesIn(container({ CACHE: value }), { hosts, account, region: east });
+  const uses = findCacheReferences(container({ CACHE: value }), { hosts, account, region: east });
   expect(uses.fixed).toEqual([expect.objectContaining({ place: { variable: 'CACHE' }, replacement })]);
 });
 

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ReplicationGroup } from '@aws-sdk/client-elasticache';
 import { expect, test } from '@jest/globals';
-import { choicesIn } from '../../cli/init/choices.ts';
+import { explainChoices } from '../../cli/init/choices.ts';
 import { composeBackups } from '../../cli/init/compose-backups.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
 import { configText, takeoverProposals } from '../../cli/init/config-text.ts';
-import { fitForBackups, leftOutOf } from '../../cli/init/left-out.ts';
-import { unreadMembersIn } from '../../cli/init/read-estate.ts';
-import { onReplacing } from '../../cli/init/read-protected.ts';
+import { describeUnreadMembers } from '../../cli/init/read-inventory.ts';
+import { describeReplacement } from '../../cli/init/read-protected.ts';
+import { listBackupCandidates, listUnsupportedCaches } from '../../cli/init/unsupported-caches.ts';
 import config from '../../failover.config.ts';
 
 test('gdf init writes a valid configuration even if a value contains quotes or backslashes', async () => {
@@ -40,12 +40,14 @@ test('gdf init distinguishes two datastores whose names differ only in the prefi
 test('gdf init reports the members that it omits because their Region could not be read', () => {
   const Members = ['us-east-1', 'eu-west-1'].map((ReplicationGroupRegion) => ({ ReplicationGroupRegion }));
   const globals = [{ GlobalReplicationGroupId: 'ldgnf-sessions', Members }];
-  const estate = { region: 'us-east-1', globals, clusters: [], memcached: [] };
-  expect(unreadMembersIn([estate])).toEqual([expect.stringContaining('ldgnf-sessions has a member in eu-west-1')]);
+  const inventory = { region: 'us-east-1', globals, clusters: [], memcached: [] };
+  expect(describeUnreadMembers([inventory])).toEqual([
+    expect.stringContaining('ldgnf-sessions has a member in eu-west-1'),
+  ]);
 });
 
 test('gdf init warns about a deployed configuration even if every datastore is kept, because its settings would be replaced', () => {
-  const lines = onReplacing(
+  const lines = describeReplacement(
     [{ region: 'us-east-1', name: 'sessions', deployment: undefined }],
     ['sessions', 'carts'],
   ).join('\n');
@@ -89,7 +91,7 @@ test.each([true, false])('gdf init sets cluster mode only for a cache that uses 
     records: [],
   });
   const backups = composeBackups([{ name: 'carts', cluster, away: 'us-west-2', abroad: {} }], {
-    estates: [],
+    inventories: [],
     records: [],
   });
   for (const { carts } of [datastores, backups]) expect(carts?.clusterMode).toBe(ClusterEnabled || undefined);
@@ -117,10 +119,12 @@ test.each<[string, ReplicationGroup, string | undefined]>([
   ],
 ])('gdf init selects a cluster for backups only if they would work: %s', (_, group, why) => {
   const globals = [{ GlobalReplicationGroupId: 'alone', Members: [{}] }];
-  const estate = { region: 'us-east-1', globals, clusters: [clusterOf(group)], memcached: [] };
+  const inventory = { region: 'us-east-1', globals, clusters: [clusterOf(group)], memcached: [] };
   const deployed = [{ region: 'us-east-1', name: 'catalog', deployment: undefined }];
-  expect(leftOutOf([estate], deployed).map((each) => each.why)).toEqual(why ? [expect.stringContaining(why)] : []);
-  expect(fitForBackups([estate], deployed)).toHaveLength(why ? 0 : 1);
+  expect(listUnsupportedCaches([inventory], deployed).map((each) => each.why)).toEqual(
+    why ? [expect.stringContaining(why)] : [],
+  );
+  expect(listBackupCandidates([inventory], deployed)).toHaveLength(why ? 0 : 1);
 });
 
 test.each([
@@ -130,13 +134,13 @@ test.each([
 ])('gdf init explains what happens to a TTL of %d s', (ttl, says) => {
   const found = [{ id: 'ldgnf-sessions', clusters: [clusterOf({ ConfigurationEndpoint: { Address: 'host' } })] }];
   const records = [{ zone: 'Z1', record: 'sessions.example.internal', ttl, host: 'host', isRouted: false }];
-  const lines = choicesIn(composeConfig(found, { account: '111122223333', records }), { found, records });
+  const lines = explainChoices(composeConfig(found, { account: '111122223333', records }), { found, records });
   expect(lines.find((line) => line.startsWith('sessions.dns'))).toMatch(says);
 });
 
 test('gdf init does not require a witness if there is no third Region', () => {
   const config = { account: '111122223333', regions: ['us-gov-east-1', 'us-gov-west-1'], datastores: {} };
-  expect(choicesIn(config, { found: [], records: [] })[0]).toMatch(/^witness: none, .* has no third Region/);
+  expect(explainChoices(config, { found: [], records: [] })[0]).toMatch(/^witness: none, .* has no third Region/);
 });
 
 test.each(['profile', 'constructor'])(

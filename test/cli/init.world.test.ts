@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
 import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
-import { assemblyOf, noWorldDelays, startWorld } from '../../sandbox/world.ts';
+import { getCloudAssembly, noWorldDelays, startWorld } from '../../sandbox/world.ts';
 import { pathOf } from '../support/path-of.ts';
 import { away, home, init, mixedAccount, toAway } from './mock-account.ts';
 
@@ -14,7 +14,7 @@ const filledIn = structuredClone(written);
 filledIn.backups.catalog.access.auth.secret = { [home]: secretIn(home), [away]: secretIn(away) };
 filledIn.backups.carts.restore[away].userGroups = ['shop'];
 const config = defineConfig(filledIn);
-const assembly = await assemblyOf(config);
+const assembly = await getCloudAssembly(config);
 
 test('with all caches in a mixed account selected, gdf init omits only Memcached', () => {
   expect(err.match(/^\S+(?= .* nothing)/gm)).toEqual(['pages']);

@@ -21,7 +21,7 @@ interface Call {
 
 /** The status and body of a response. Undefined falls back to the default responses. */
 export type Answer = readonly [status: number, body: string] | undefined;
-type Answering = (call: Call) => Answer | Promise<Answer>;
+type Responder = (call: Call) => Answer | Promise<Answer>;
 
 export const ssoRegion = 'eu-central-1';
 export const keys = { AWS_ACCESS_KEY_ID: 'static', AWS_SECRET_ACCESS_KEY: 'secret' };
@@ -65,7 +65,7 @@ export const result = (action: string, content: string): Answer => [
  * Simulates as much of STS, IAM Identity Center and Parameter Store as `gdf pause` needs. Each key is named after its
  * issuer.
  */
-const usualAnswers = (): Answering => {
+const defaultResponses = (): Responder => {
   let Value: string | undefined;
   const expiration = Date.now() + 3_600_000;
   return ({ host, action, key, body }) => {
@@ -88,10 +88,10 @@ const usualAnswers = (): Answering => {
 };
 
 /** A fake AWS on this machine, served with TLS under the real host names and without TLS at `url`. */
-export const fakeAws = async (special: Answering = () => undefined) => {
+export const fakeAws = async (special: Responder = () => undefined) => {
   if (servers.length === 0) restoreFolder();
   const calls: Call[] = [];
-  const usual = usualAnswers();
+  const usual = defaultResponses();
   const listener: RequestListener = async (request, response) => {
     const { headers, url = '' } = request;
     const body = await text(request);
@@ -131,7 +131,7 @@ interface Laptop {
  * Runs gdf with its own home folder and with every host name resolving to the fake AWS, whose certificate it trusts by
  * default.
  */
-export const gdfOn = (
+export const runGdfAgainst = (
   aws: FakeAws,
   command: string,
   { environment, files = {} }: Laptop = {},

@@ -2,8 +2,8 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import { expect, test } from '@jest/globals';
-import { datastoresNamed, subjectNamed } from '../../cli/datastores.ts';
-import { explain } from '../../cli/failure.ts';
+import { resolveSubject, selectDatastores } from '../../cli/datastores.ts';
+import { explainFailure } from '../../cli/failure.ts';
 import config from '../../failover.config.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { published } from '../report/a-source.ts';
@@ -18,7 +18,7 @@ const fakeAws = async (answer: RequestListener) => {
 };
 
 /** Rejects every call, in XML or JSON as each client expects. */
-const refusing = (code: string) =>
+const rejectingAws = (code: string) =>
   fakeAws(({ headers }, response) => {
     response.writeHead(403, { 'x-amzn-errortype': code });
     response.end(
@@ -56,7 +56,7 @@ test.each([
   'acknowledge sessions --by ada',
   'approve sessions --by ada',
 ])('with expired credentials, gdf %s prints one line instead of one per Region', async (command) => {
-  const { server, url } = await refusing('ExpiredToken');
+  const { server, url } = await rejectingAws('ExpiredToken');
   const { status, out, err } = await runGdf(command.split(' '), { ...keys, AWS_ENDPOINT_URL: url });
   server.close();
   expect({ status, out }).toEqual({ status: 2, out: '' });
@@ -142,9 +142,9 @@ test('a configuration can have only caches under `backups`, and no command mista
     replicationGroups: { 'us-east-1': 'catalog', 'us-west-2': 'catalog' },
   } as unknown as BackedUpCache;
   const only = { ...config, datastores: {}, backups: { catalog: restored } };
-  expect(() => datastoresNamed(only, undefined)).toThrow('the configuration does not contain any datastores');
-  expect(() => datastoresNamed(only, 'catalog')).toThrow('catalog is a cache under `backups`');
-  expect(subjectNamed(only, undefined).name).toBe('catalog');
+  expect(() => selectDatastores(only, undefined)).toThrow('the configuration does not contain any datastores');
+  expect(() => selectDatastores(only, 'catalog')).toThrow('catalog is a cache under `backups`');
+  expect(resolveSubject(only, undefined).name).toBe('catalog');
 });
 
 const place = { region: 'us-west-2', account: '111122223333' };
@@ -166,5 +166,5 @@ test.each([
   ],
   ['us-west-2 did not respond within 2.5 s', 'us-west-2 did not respond within 2.5 s'],
 ])('gdf explains the error "%s" and its remedy', (said, line) => {
-  expect(explain(said, place)).toBe(line);
+  expect(explainFailure(said, place)).toBe(line);
 });

@@ -128,8 +128,8 @@ const route53 = (url: string, { records = {} }: Account): object => {
 
 const denialOf = (service: string): readonly [number, string] => {
   if (service === 'kms') return [400, '{"__type":"AccessDeniedException"}'];
-  const ofEc2 = { Code: 'UnauthorizedOperation', Message: 'You are not authorized to perform this operation.' };
-  if (service === 'ec2') return [403, xml({ Response: { Errors: { Error: ofEc2 } } })];
+  const ec2Response = { Code: 'UnauthorizedOperation', Message: 'You are not authorized to perform this operation.' };
+  if (service === 'ec2') return [403, xml({ Response: { Errors: { Error: ec2Response } } })];
   return [403, xml({ ErrorResponse: { Error: { Code: 'AccessDenied' } } })];
 };
 
@@ -143,7 +143,7 @@ const ec2 = (query: URLSearchParams, { securityGroups = {} }: Account): object =
     : { DescribeSecurityGroupsResponse: { securityGroupInfo: { item: group } } };
 };
 
-const ecsAnswer = (ask: () => object): readonly [number, string] => {
+const ecsResponse = (ask: () => object): readonly [number, string] => {
   try {
     return [200, JSON.stringify(ask())];
   } catch (error) {
@@ -152,7 +152,7 @@ const ecsAnswer = (ask: () => object): readonly [number, string] => {
 };
 
 /** Responds as AWS would for this account. The subnet `subnet-x` is in `vpc-x` unless it belongs to a subnet group. */
-export const serverOf = (account: Account): Server => {
+export const createMockServer = (account: Account): Server => {
   const { regions, denied = [], deployed = {}, services = {} } = account;
   const ecs = new Map(Object.entries(services).map(([region, these]) => [region, mockEcs(these, { denied })]));
   return createServer(async (request, response) => {
@@ -166,7 +166,7 @@ export const serverOf = (account: Account): Server => {
     const replaced = await account.intercept?.({ action, body });
     if (replaced !== undefined) return response.end(replaced);
     if (service === 'ecs') {
-      const [status, answer] = ecsAnswer(() =>
+      const [status, answer] = ecsResponse(() =>
         (ecs.get(region) ?? mockEcs([], { denied })).answer(action, JSON.parse(body)),
       );
       return response.writeHead(status).end(answer);
@@ -188,7 +188,7 @@ export const serverOf = (account: Account): Server => {
 
 /** Runs `gdf init` against this account. */
 export const init = async (account: Account, more: readonly string[] = [], name = 'failover.config.json') => {
-  const server = serverOf(account);
+  const server = createMockServer(account);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-init-'));
   const file = path.join(folder, name);

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { CacheReading } from '../../cli/caches/read-cache.ts';
-import { moved, withPathWarning } from '../../cli/move/move-lines.ts';
-import { whyNoRestore, whyOvertaken } from '../../cli/move/obstacles.ts';
+import type { CacheState } from '../../cli/caches/read-cache.ts';
+import { describeCompletedMove, withPathWarning } from '../../cli/move/move-lines.ts';
+import { findConflictingChange, findRestoreBlocker } from '../../cli/move/preconditions.ts';
 import type { ClusterView } from '../../functions/backup-ports.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
@@ -22,13 +22,13 @@ const move = { name: 'catalog', cache: catalog, from: atHome, to: abroad, reques
 const available = { status: 'available' };
 const leftover = { ...available, backup: manifest.backup };
 const member = { ...leftover, globalReplicationGroupId: 'ldgnf-other' };
-const ledAway = { ...aDoubt.parameter, primaryRegion: away, epoch: { counter: 99, region: away } };
+const pointsElsewhere = { ...aDoubt.parameter, primaryRegion: away, epoch: { counter: 99, region: away } };
 
 const reading = (
   source: ClusterView,
   target?: ClusterView,
   parameterThere: PublishedEndpoint = aDoubt.parameter,
-): CacheReading => ({
+): CacheState => ({
   deployment: unnamedDeployment,
   ...move,
   follows: undefined,
@@ -47,17 +47,17 @@ test.each([
   ['is being created', false, reading(available, { ...leftover, status: 'creating' })],
   ['was not created by a restore', false, reading(available, available)],
   ['is in a Global Datastore', false, reading(available, member)],
-  ['a parameter points to', false, reading(available, leftover, ledAway)],
+  ['a parameter points to', false, reading(available, leftover, pointsElsewhere)],
 ])('a cluster that %s blocks a move; deleting it is offered: %s', (_, isOffered, read) => {
-  const ending = whyNoRestore(move, { reading: read, dryRun: { obstacles: [] } });
+  const ending = findRestoreBlocker(move, { reading: read, dryRun: { obstacles: [] } });
   expect([ending?.outcome, offersDeletion(ending)]).toEqual(['held', isOffered]);
 });
 
 test('a move does not need an earlier backup, but a restore finding blocks it', () => {
   const dryRun = { obstacles: ['there is no complete backup in this Region'] };
   const findings = [{ reason: 'RestoreWouldFail', subject: 'login', detail: 'No secret', todo: 'Store it.' }];
-  expect(whyNoRestore(move, { reading: reading(available), dryRun })).toBeUndefined();
-  expect(whyNoRestore(move, { reading: reading(available), dryRun: { ...dryRun, findings } })?.facts).toEqual([
+  expect(findRestoreBlocker(move, { reading: reading(available), dryRun })).toBeUndefined();
+  expect(findRestoreBlocker(move, { reading: reading(available), dryRun: { ...dryRun, findings } })?.facts).toEqual([
     'Cause: No secret. Store it.',
   ]);
 });
@@ -65,9 +65,9 @@ test('a move does not need an earlier backup, but a restore finding blocks it', 
 test.each([
   ['a backup is running', false, reading({ status: 'snapshotting' }, leftover)],
   ['a rollback has finished', true, reading(leftover)],
-  ['a higher epoch is published', true, reading(available, leftover, ledAway)],
+  ['a higher epoch is published', true, reading(available, leftover, pointsElsewhere)],
 ])('if %s in the meantime, the move stops: %s', (_, stops, later) => {
-  expect(whyOvertaken(move, [reading(available), later]) !== undefined).toBe(stops);
+  expect(findConflictingChange(move, [reading(available), later]) !== undefined).toBe(stops);
 });
 
 test.each([
@@ -75,7 +75,7 @@ test.each([
   ['it is in a Global Datastore', member, []],
 ])('after a move, deleting the old cluster is not offered if %s', (_, source, degraded) => {
   const report = { degraded, closedAt: now.toISOString() };
-  expect(offersDeletion(moved(move, { ...manifest, report, reading: reading(source) }))).toBe(false);
+  expect(offersDeletion(describeCompletedMove(move, { ...manifest, report, reading: reading(source) }))).toBe(false);
 });
 
 test('a stopped move warns about missing connectivity before it offers to continue', () => {

@@ -1,20 +1,20 @@
 import { expect, test } from '@jest/globals';
-import type { CacheReading } from '../../cli/caches/read-cache.ts';
-import { fitted } from '../../cli/fit.ts';
+import type { CacheState } from '../../cli/caches/read-cache.ts';
 import { servicesCell } from '../../cli/overview/cells.ts';
 import type { Readings } from '../../cli/overview/frame.ts';
 import { type Entry, noteLines } from '../../cli/overview/notes.ts';
 import { statusOverview } from '../../cli/overview/status-overview.ts';
-import { warningsIn } from '../../cli/overview/warnings.ts';
+import { extractWarnings } from '../../cli/overview/warnings.ts';
 import type { Status } from '../../cli/status/read-status.ts';
-import { alarming, columns, type Line, rendered, table, warning } from '../../cli/text.ts';
+import { alarming, columns, type Line, renderLine, table, warning } from '../../cli/text.ts';
+import { wrapLine } from '../../cli/wrap-line.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
-import type { PlacedState } from '../../functions/restart/service-state.ts';
+import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { hourMs } from '../../functions/shared/time.ts';
 import * as backups from '../functions/backups/a-backup.ts';
 import { answered, dark, datastore, east, now, reportOf, west } from '../support/region-reports.ts';
 
-const textOf = (lines: readonly Line[]): string => lines.map((line) => rendered(line, false)).join('\n');
+const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 const overviewOf = (readings: Partial<Readings>): readonly Line[] =>
   statusOverview(
@@ -29,7 +29,7 @@ const statusOf = (name: string, changes: Partial<Status> = {}): Status => ({
   ...changes,
 });
 
-const downCache = (name: string, more: object = {}): CacheReading => {
+const downCache = (name: string, more: object = {}): CacheState => {
   const outage = { since: backups.ago(hourMs), told: [], revision: 1, ...more };
   const both = {
     published: answered(backups.aDoubt.parameter),
@@ -93,8 +93,8 @@ test('gdf restore --all is only suggested if every cache that is down needs a re
 
 test.each([80, 100, 120])('long names are not truncated and fit in %i columns', (width) => {
   const name = 'checkout-recommendations-production-eu';
-  const lines = overviewOf({ caches: [downCache(name), downCache('b')] }).flatMap((line) => fitted(line, width));
-  expect(lines.filter((line) => rendered(line, false).length > width)).toEqual([]);
+  const lines = overviewOf({ caches: [downCache(name), downCache('b')] }).flatMap((line) => wrapLine(line, width));
+  expect(lines.filter((line) => renderLine(line, false).length > width)).toEqual([]);
   expect(textOf(lines)).toContain(`${name}  DOWN, 60 min`);
 });
 
@@ -105,7 +105,7 @@ test('anything that the detail view styles as a warning is repeated, regardless 
     ...columns([['label', alarming('a value')]]),
     ...table(['REGION', 'ONE', 'TWO'], [[west, 'fine', warning('a cell')]]),
   ];
-  expect(warningsIn(details, [])).toEqual([
+  expect(extractWarnings(details, [])).toEqual([
     warning('a line'),
     alarming('label: a value'),
     { ...warning('two: a cell'), region: west },
@@ -143,7 +143,7 @@ test.each([
 });
 
 /** A datastore with a service of the same name in both Regions, and no connectivity between them. */
-const withServices = (name: string, stateIn: (region: string) => Partial<PlacedState>): Status => {
+const withServices = (name: string, stateIn: (region: string) => Partial<RegionalServiceState>): Status => {
   const [status, service] = [statusOf(name), { cluster: 'prod', service: name }];
   const network = Object.entries(datastore.network).map(([region, each]) => [
     region,
@@ -189,7 +189,7 @@ test.each([
   },
 );
 
-test.each<[string, Partial<PlacedState>[]]>([
+test.each<[string, Partial<RegionalServiceState>[]]>([
   ['ok', [{}, { isIdle: true }]],
   ['1/2 ok', [{}, { state: 'unknown', isSilent: true }]],
   ['unknown', [{ state: 'unknown', isSilent: true }]],

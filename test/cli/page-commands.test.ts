@@ -3,14 +3,14 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
-import { fitted } from '../../cli/fit.ts';
 import { program } from '../../cli/program.ts';
-import { testedLines } from '../../cli/ready/test-paging.ts';
-import { rendered } from '../../cli/text.ts';
+import { formatPagingTest } from '../../cli/ready/test-paging.ts';
+import { renderLine } from '../../cli/text.ts';
+import { wrapLine } from '../../cli/wrap-line.ts';
 import config from '../../failover.config.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
-import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
+import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { pageEntryLines } from '../../sandbox/commands/show-pages.ts';
 import { allPages, question } from '../functions/paging/a-page-of-each-kind.ts';
 import { messageOf, printed } from '../support/printed.ts';
@@ -46,7 +46,7 @@ const requests: readonly Omit<PageRequest, 'why'>[] = [
   { region, machine: 'restore', input: { cache: 'catalog', requestedBy: 'YOUR NAME' } },
 ];
 
-test.each([...new Map(requests.map((request) => [printed(commandOf(request)), request]))])(
+test.each([...new Map(requests.map((request) => [printed(toGdfCommand(request)), request]))])(
   '%s starts the execution that is shown below it in the page',
   async (command, { region, machine = 'failover', input }) => {
     // gdf rejects the placeholder, as the workflow would.
@@ -80,10 +80,10 @@ test("in the sandbox's terminal, a page's commands only affect the sandbox", () 
   const { subject, body: message } = messageOf({ ...question, facts });
   const entry = { at: 0, kind: 'page', region, name: 'failover', detail: { subject, message } } as const;
   const lines = pageEntryLines(entry, { config, endpoint: 'http://127.0.0.1:4600' });
-  const shown = lines.map((line) => rendered(line, false)).join('\n');
+  const shown = lines.map((line) => renderLine(line, false)).join('\n');
   expect(shown.match(/gdf \w+.*? --sandbox --port 4600/g)).toHaveLength(4);
   expect(shown.match(/aws --endpoint-url http:\/\/127\.0\.0\.1:4600 stepfunctions/g)).toHaveLength(2);
-  const narrow = lines.flatMap((line) => fitted(line, 80)).map((line) => rendered(line, false));
+  const narrow = lines.flatMap((line) => wrapLine(line, 80)).map((line) => renderLine(line, false));
   expect(narrow).toContainEqual(expect.stringMatching(/aws .* send-task-success .* --task-output '{.*}'$/));
 });
 
@@ -93,7 +93,7 @@ test('gdf ready --page reports a topic that rejects the page and a topic without
     { region, way: 'pager', subscriptions: 0 },
     { region, way: 'chat', subscriptions: 1, failure: 'KMSAccessDenied' },
   ] as const;
-  const shown = testedLines(tested, { config }).map((line) => rendered(line, false));
+  const shown = formatPagingTest(tested, { config }).map((line) => renderLine(line, false));
   expect(shown.join('\n')).toMatch(
     /text page +sent to 2 .*\n.*pager +no recipients.*\n.*chat +failed: KMSAccessDenied/,
   );

@@ -1,4 +1,4 @@
-import { withCommandFirst } from '../../cli/habits.ts';
+import { withCommandFirst } from '../../cli/arguments.ts';
 import { program } from '../../cli/program.ts';
 
 /** Splits a command line into arguments as a shell would, without the program name. */

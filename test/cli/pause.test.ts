@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { outlasts, switchText } from '../../cli/operator/switch-text.ts';
-import { instantOf } from '../../cli/operator/until.ts';
+import { outlastsPause, switchText } from '../../cli/operator/switch-text.ts';
+import { parseUntil } from '../../cli/operator/until.ts';
 import { answered, now } from '../support/region-reports.ts';
 
 const parameterOf = (value: object | string) => ({
@@ -17,7 +17,7 @@ test.each([
   ['approve', 'approve', false],
   ['auto', 'approve', false],
 ] as const)('the switch %j with %s deployed outlasts a pause until 14:00: %s', (value, configured, isLost) => {
-  expect(outlasts({ configured, read: answered(parameterOf(value)) }, '2026-11-23T14:00:00.000Z')).toBe(isLost);
+  expect(outlastsPause({ configured, read: answered(parameterOf(value)) }, '2026-11-23T14:00:00.000Z')).toBe(isLost);
 });
 
 test('a switch is described with its owner, end time and reason', () => {
@@ -35,7 +35,7 @@ test.each([
   ['2026-11-23T18:00+01:00', '2026-11-23T17:00:00.000Z'],
   ['2026-11-24 09:00:00 UTC', '2026-11-24T09:00:00.000Z'],
 ])('a pause until %s ends at %s', (text, instant) => {
-  expect(instantOf(text, new Date(now))).toBe(instant);
+  expect(parseUntil(text, new Date(now))).toBe(instant);
 });
 
 test.each([
@@ -46,5 +46,5 @@ test.each([
   ['2026-11-23T11:59Z', 'is not in the future'],
   ['31d', 'more than 30 days'],
 ])('a pause until %s is rejected with "%s"', (text, why) => {
-  expect(() => instantOf(text, new Date(now))).toThrow(why);
+  expect(() => parseUntil(text, new Date(now))).toThrow(why);
 });

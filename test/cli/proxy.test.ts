@@ -3,12 +3,12 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { instructions, onListenAddress } from '../../cli/proxy/instructions.ts';
+import { listenAddressWarning, startInstructions } from '../../cli/proxy/instructions.ts';
 import { proxyFiles } from '../../cli/proxy/proxy-files.ts';
-import { changedIn, writeInto } from '../../cli/proxy/proxy-folder.ts';
+import { findChangedProxyFiles, writeProxyFiles } from '../../cli/proxy/proxy-folder.ts';
 import { proxiedDatastore } from '../../cli/proxy/read-plan.ts';
 import config from '../../failover.config.ts';
-import { type Answer, cleanUp, fakeAws, gdfOn, keys, result } from './laptop.ts';
+import { type Answer, cleanUp, fakeAws, keys, result, runGdfAgainst } from './laptop.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'gdf-proxy-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -27,7 +27,7 @@ const gdfProxy = async (options: string, answer: (id: string) => Answer = group,
     const id = new URLSearchParams(body).get('ReplicationGroupId');
     return id ? answer(id) : undefined;
   });
-  return gdfOn(aws, `proxy sessions ${options}`, { environment: { ...keys, ...environment } });
+  return runGdfAgainst(aws, `proxy sessions ${options}`, { environment: { ...keys, ...environment } });
 };
 
 test('gdf proxy writes the endpoints that ElastiCache reports and listens only on loopback; a dry run writes nothing', async () => {
@@ -43,7 +43,7 @@ test('gdf proxy writes the endpoints that ElastiCache reports and listens only o
 
 test('gdf proxy asks for a restart when it replaces files, and its URL reflects PROXY_LISTEN', async () => {
   const folder = path.join(root, 'older');
-  writeInto(folder, proxyFiles({ datastore: 'sessions', members: [], tls: false }));
+  writeProxyFiles(folder, proxyFiles({ datastore: 'sessions', members: [], tls: false }));
   const { out } = await gdfProxy(`--to ${folder}`, group, { PROXY_LISTEN: ':7000' });
   expect(out).toMatch(/restart it.*redis:\/\/127\.0\.0\.1:7000\n/s);
 });
@@ -76,13 +76,15 @@ test.each([
 test("gdf only replaces the same datastore's files, and only if they differ", () => {
   const folder = path.join(root, 'again');
   const plan = { datastore: 'sessions', members: [], tls: false };
-  writeInto(folder, proxyFiles(plan));
+  writeProxyFiles(folder, proxyFiles(plan));
   expect(readdirSync(folder)).toEqual([...proxyFiles(plan).keys()].toSorted());
-  expect([...changedIn(folder, proxyFiles({ ...plan, tls: true })).keys()]).toEqual(['haproxy.cfg']);
-  expect(() => changedIn(folder, proxyFiles({ ...plan, datastore: 'carts' }))).toThrow('the proxy for sessions');
+  expect([...findChangedProxyFiles(folder, proxyFiles({ ...plan, tls: true })).keys()]).toEqual(['haproxy.cfg']);
+  expect(() => findChangedProxyFiles(folder, proxyFiles({ ...plan, datastore: 'carts' }))).toThrow(
+    'the proxy for sessions',
+  );
   writeFileSync(path.join(folder, 'haproxy.cfg'), 'global\n');
-  expect(() => changedIn(folder, proxyFiles(plan))).toThrow('was not written by gdf');
-  expect(() => writeInto(path.join(folder, 'haproxy.cfg'), proxyFiles(plan))).toThrow('--to: cannot write');
+  expect(() => findChangedProxyFiles(folder, proxyFiles(plan))).toThrow('was not written by gdf');
+  expect(() => writeProxyFiles(path.join(folder, 'haproxy.cfg'), proxyFiles(plan))).toThrow('--to: cannot write');
 });
 
 const member = { region: 'us-east-1', host: 'a.example', port: 6379 };
@@ -102,7 +104,7 @@ test.each([
 
 /** Returns what HAProxy receives when bash runs the printed command, and the printed URL. */
 const pasted = (change: object, environment = {}, exported: object = environment) => {
-  const lines = instructions({ folder: 'proxy', hasLogin: false, environment, ...change });
+  const lines = startInstructions({ folder: 'proxy', usesAuth: false, environment, ...change });
   const [command, url] = lines.filter((line) => line.startsWith('  ')).map((line) => line.trim());
   const haproxy = 'haproxy() { printf "%s\\n" "$2" "$CACHE_USER" "$CACHE_PASSWORD" "$PROXY_LISTEN" "$PROXY_CA_FILE"; }';
   const env = { PATH: process.env.PATH, ...exported };
@@ -124,7 +126,7 @@ test.each([
   ['unix@/run/cache.sock', 'unix:///run/cache.sock'],
 ])('the command preserves PROXY_LISTEN=%s even if it was only set for gdf, and the URL is %s', (listen, url) => {
   expect(pasted({}, { PROXY_LISTEN: listen }, {})).toMatchObject({ listen, url });
-  expect(onListenAddress({ PROXY_LISTEN: listen })).toEqual([]);
+  expect(listenAddressWarning({ PROXY_LISTEN: listen })).toEqual([]);
 });
 
 test.each(['6380', ':0', 'cache.sock', 'abns@cache:1'])('%s has no URL, so the command uses the default', (listen) => {
@@ -132,13 +134,13 @@ test.each(['6380', ':0', 'cache.sock', 'abns@cache:1'])('%s has no URL, so the c
     listen: '127.0.0.1:6379',
     url: 'redis://127.0.0.1:6379',
   });
-  expect(onListenAddress({ PROXY_LISTEN: listen })).toEqual([expect.stringContaining(listen)]);
+  expect(listenAddressWarning({ PROXY_LISTEN: listen })).toEqual([expect.stringContaining(listen)]);
 });
 
 test("the sandbox's password and the folder reach HAProxy unchanged, but the credentials for AWS do not", () => {
   const password = "a!&#$HOME^<>'b";
   const forAws = { CACHE_USER: 'app', CACHE_PASSWORD: 'secret', PROXY_CA_FILE: '/etc/ca' };
-  expect(pasted({ folder: '-my proxy', hasLogin: true, sandbox: { password } }, forAws)).toMatchObject({
+  expect(pasted({ folder: '-my proxy', usesAuth: true, sandbox: { password } }, forAws)).toMatchObject({
     file: './-my proxy/haproxy.cfg',
     user: '',
     password,
@@ -149,10 +151,12 @@ test("the sandbox's password and the folder reach HAProxy unchanged, but the cre
 });
 
 test('real credentials get a quoted placeholder, their user name, and advice only for unset variables', () => {
-  expect(instructions({ folder: 'proxy', hasLogin: true, environment: {} })[1]).toContain("CACHE_PASSWORD='PASSWORD'");
-  expect(pasted({ hasLogin: true }).notes).toMatch(/Percent-encode.*CACHE_USER.*PROXY_LISTEN=.*PROXY_STATUS=/s);
+  expect(startInstructions({ folder: 'proxy', usesAuth: true, environment: {} })[1]).toContain(
+    "CACHE_PASSWORD='PASSWORD'",
+  );
+  expect(pasted({ usesAuth: true }).notes).toMatch(/Percent-encode.*CACHE_USER.*PROXY_LISTEN=.*PROXY_STATUS=/s);
   const all = { CACHE_USER: 'app', CACHE_PASSWORD: 'secret', PROXY_LISTEN: ':1', PROXY_STATUS: ':2' };
-  expect(pasted({ hasLogin: true }, all)).toMatchObject({
+  expect(pasted({ usesAuth: true }, all)).toMatchObject({
     user: 'app',
     url: 'redis://app:PASSWORD@127.0.0.1:1',
     notes: expect.not.stringMatching(/CACHE_USER|PROXY_/),
@@ -161,7 +165,7 @@ test('real credentials get a quoted placeholder, their user name, and advice onl
 
 test('the command preserves the epoch file and stale reads even if they were only set for gdf', () => {
   const environment = { PROXY_EPOCH_FILE: '/var/my epoch', PROXY_STALE_READS: 'true' };
-  expect(instructions({ folder: 'proxy', hasLogin: false, environment })[1]).toContain(
+  expect(startInstructions({ folder: 'proxy', usesAuth: false, environment })[1]).toContain(
     "PROXY_EPOCH_FILE='/var/my epoch' PROXY_STALE_READS=true haproxy",
   );
 });

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { transportOver } from '../../cli/aws/network.ts';
-import { isExempt, proxyIn } from '../../cli/aws/proxy.ts';
+import { createTransport } from '../../cli/aws/network.ts';
+import { isExempt, parseProxySetting } from '../../cli/aws/proxy.ts';
 import config from '../../failover.config.ts';
 import { deadlines } from '../../functions/aws/deadlines.ts';
-import { caFile, cleanUp, fakeAws, fakeProxy, gdfOn, keys, result, ssoRegion } from './laptop.ts';
+import { caFile, cleanUp, fakeAws, fakeProxy, keys, result, runGdfAgainst, ssoRegion } from './laptop.ts';
 
 afterAll(cleanUp);
 
@@ -40,7 +40,7 @@ describe('signing in', () => {
     const proxy = await fakeProxy(aws);
     // Without the proxy, nothing is listening with TLS.
     const environment = { HTTPS_PROXY: `ada:secret@${proxy.address}`, FAKE_AWS_PORT: String(aws.plainPort) };
-    expect(await gdfOn(aws, `${pause} --profile ${profile}`, { files, environment })).toMatchObject({
+    expect(await runGdfAgainst(aws, `${pause} --profile ${profile}`, { files, environment })).toMatchObject({
       status: 0,
       err: '',
     });
@@ -53,13 +53,16 @@ describe('signing in', () => {
 
   test('a role is assumed in the witness Region, or in a member Region if the witness Region is down', async () => {
     const aws = await fakeAws(({ host }) => (host.startsWith(`sts.${config.witness}`) ? [503, ''] : undefined));
-    expect(await gdfOn(aws, `${pause} --profile role`, { files })).toMatchObject({ status: 0, err: '' });
+    expect(await runGdfAgainst(aws, `${pause} --profile role`, { files })).toMatchObject({ status: 0, err: '' });
     const asked = aws.calls.filter(({ action }) => action === 'AssumeRole').map(({ host }) => host.split('.')[1]);
     expect([...new Set(asked)]).toEqual([config.witness, 'us-west-2']);
   });
 
   test('an unknown profile is rejected, without falling back to other credentials', async () => {
-    const { status, err } = await gdfOn(await fakeAws(), `${pause} --profile sesion`, { files, environment: keys });
+    const { status, err } = await runGdfAgainst(await fakeAws(), `${pause} --profile sesion`, {
+      files,
+      environment: keys,
+    });
     expect({ status, err }).toEqual({ status: 2, err: "gdf: unknown profile 'sesion': did you mean session?\n" });
   });
 });
@@ -71,7 +74,7 @@ describe('the account', () => {
       const aws = await fakeAws(({ host, action }) =>
         host.startsWith('sts.us-east-1') ? result(action, '<Account>444455556666</Account>') : [503, ''],
       );
-      expect(await gdfOn(aws, command, { environment: keys })).toEqual({
+      expect(await runGdfAgainst(aws, command, { environment: keys })).toEqual({
         status: 2,
         out: '',
         err: 'gdf: the credentials are for account 444455556666, but the configuration is for 111122223333: use a different --profile or --config\n',
@@ -82,7 +85,7 @@ describe('the account', () => {
 
   test('an STS failure in every Region does not block gdf, which reports what it could not verify', async () => {
     const aws = await fakeAws(({ host }) => (host.startsWith('sts.') ? [503, ''] : undefined));
-    const { status, err } = await gdfOn(aws, pause, { environment: keys });
+    const { status, err } = await runGdfAgainst(aws, pause, { environment: keys });
     expect({ status, err }).toEqual({
       status: 0,
       err: expect.stringMatching(/^Could not verify .* account 111122223333/),
@@ -95,13 +98,13 @@ test('gdf status reports a policy that denies its calls below the table, once pe
     'User: ada is not authorized to perform: ssm:GetParameters with an explicit deny in a service control policy';
   const denial = JSON.stringify({ __type: 'AccessDeniedException', message });
   const aws = await fakeAws(({ host }) => (host.startsWith('ssm.us-east-1') ? [400, denial] : undefined));
-  const { out, err } = await gdfOn(aws, 'status', { environment: keys });
+  const { out, err } = await runGdfAgainst(aws, 'status', { environment: keys });
   expect(out).toMatch(/us-east-1: .* access denied/);
   expect(err).toMatch(/^access is denied in us-east-1: an explicit deny in a service control policy forbids .*\n$/);
 });
 
 test('gdf status --watch exits quietly when its reader closes the pipe', async () => {
-  const ended = await gdfOn(await fakeAws(), 'status --watch', { environment: keys }, ({ stdout }) => {
+  const ended = await runGdfAgainst(await fakeAws(), 'status --watch', { environment: keys }, ({ stdout }) => {
     stdout?.push(null);
     stdout?.once('end', () => stdout.destroy());
   });
@@ -112,14 +115,14 @@ describe('an endpoint', () => {
   test("in the named profile is used and printed, and the default profile's is not", async () => {
     const [aws, usual, named] = [await fakeAws(), await fakeAws(), await fakeAws()];
     const profiles = `[default]\nendpoint_url = ${usual.url}\n[profile local]\nendpoint_url = ${named.url}\naws_access_key_id = k\naws_secret_access_key = s`;
-    const { err } = await gdfOn(aws, `${pause} --profile local`, { files: { config: profiles } });
+    const { err } = await runGdfAgainst(aws, `${pause} --profile local`, { files: { config: profiles } });
     expect(err).toBe(`All calls go to ${named.url}, as set by endpoint_url in the profile.\n`);
     expect([aws, usual, named].map(({ writes }) => writes().length)).toEqual([0, 0, 2]);
   });
 
   test('for one service is used and printed', async () => {
     const [aws, other] = [await fakeAws(), await fakeAws()];
-    const { err } = await gdfOn(aws, pause, { environment: { ...keys, AWS_ENDPOINT_URL_SSM: other.url } });
+    const { err } = await runGdfAgainst(aws, pause, { environment: { ...keys, AWS_ENDPOINT_URL_SSM: other.url } });
     expect(err).toBe(`Calls to SSM go to ${other.url}, as set by AWS_ENDPOINT_URL_SSM.\n`);
     expect(other.writes()).toHaveLength(2);
   });
@@ -129,7 +132,7 @@ describe('an endpoint', () => {
     async (name) => {
       const [aws, sandbox] = [await fakeAws(), await fakeAws()];
       const environment = { [name]: name.endsWith('SSM') ? aws.url : 'true' };
-      await gdfOn(aws, `${pause} --sandbox --port ${sandbox.plainPort}`, { environment });
+      await runGdfAgainst(aws, `${pause} --sandbox --port ${sandbox.plainPort}`, { environment });
       expect([aws.calls.length, sandbox.writes().length]).toEqual([0, 2]);
     },
   );
@@ -140,7 +143,10 @@ describe('the network', () => {
     const aws = await fakeAws();
     const proxy = await fakeProxy(aws);
     const environment = { ...keys, AWS_CA_BUNDLE: '', https_proxy: proxy.address, NO_PROXY: 'us-east-1.amazonaws.com' };
-    const { status } = await gdfOn(aws, pause, { environment, files: { config: `[default]\nca_bundle = ${caFile}` } });
+    const { status } = await runGdfAgainst(aws, pause, {
+      environment,
+      files: { config: `[default]\nca_bundle = ${caFile}` },
+    });
     expect(status).toBe(0);
     expect(proxy.tunnels.map(({ to }) => to).join()).toMatch(/^(?!.*us-east-1).*ssm\.us-west-2/);
   });
@@ -153,7 +159,7 @@ describe('the network', () => {
     ['aws.com', false],
     [',', false],
   ])('NO_PROXY="%s" exempts a host as in the AWS CLI: %s', (NO_PROXY, isDirect) => {
-    const proxy = proxyIn({ HTTPS_PROXY: 'proxy:3128', NO_PROXY });
+    const proxy = parseProxySetting({ HTTPS_PROXY: 'proxy:3128', NO_PROXY });
     expect(proxy && isExempt(proxy, { host: 'ssm.us-east-1.amazonaws.com', port: 443 })).toBe(isDirect);
   });
 
@@ -161,7 +167,7 @@ describe('the network', () => {
     const aws = await fakeAws();
     const { address } = await fakeProxy(aws, 407);
     const environment = { HTTPS_PROXY: `http://ada:secret@${address}` };
-    const { err } = await gdfOn(aws, `${pause} --profile legacy`, { files, environment });
+    const { err } = await runGdfAgainst(aws, `${pause} --profile legacy`, { files, environment });
     expect(err).toBe(`gdf: the proxy ${address} requires authentication (407): check HTTPS_PROXY and NO_PROXY\n`);
   });
 
@@ -169,7 +175,7 @@ describe('the network', () => {
     ['', /^gdf: the server's certificate is not trusted .* AWS_CA_BUNDLE\n$/],
     ['/no/such.pem', /^gdf: AWS_CA_BUNDLE: \/no\/such.pem cannot be read .*\n$/],
   ])('with AWS_CA_BUNDLE="%s", a one-line error mentions that variable', async (AWS_CA_BUNDLE, line) => {
-    const { status, err } = await gdfOn(await fakeAws(), 'status --profile legacy', {
+    const { status, err } = await runGdfAgainst(await fakeAws(), 'status --profile legacy', {
       files,
       environment: { AWS_CA_BUNDLE },
     });
@@ -178,9 +184,9 @@ describe('the network', () => {
 
   test("--timeout sets the response timeout, including for STS, and extends the SDK's timeouts", async () => {
     const silent = await fakeAws(() => new Promise(() => {}));
-    const { out, err } = await gdfOn(silent, 'status sessions --timeout 0.1', { environment: keys });
+    const { out, err } = await runGdfAgainst(silent, 'status sessions --timeout 0.1', { environment: keys });
     expect(err).toMatch(/STS did not respond within 0.1 s\n.*--timeout/);
     expect(out).toContain('gdf status sessions --timeout 15');
-    expect(transportOver({}, 9000)(deadlines.there)).toMatchObject({ connectionTimeout: 9000, requestTimeout: 9000 });
+    expect(createTransport({}, 9000)(deadlines.there)).toMatchObject({ connectionTimeout: 9000, requestTimeout: 9000 });
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { type Conclusion, rowLines } from '../../cli/ready/readiness.ts';
-import { withServiceVerdict } from '../../cli/services/service-readiness.ts';
+import { withServiceSummary } from '../../cli/services/service-readiness.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 
 test('a gdf ready row has its heading, its notes, and each finding with its hints and runbook section', () => {
@@ -29,8 +29,8 @@ test('while ECS services would not pick up a new endpoint, gdf ready ends with o
     checkedAt: undefined,
     findings: [],
   } as const;
-  expect(withServiceVerdict(verdicts, [{ ...services, isReady: true }])).toEqual(verdicts);
-  expect(withServiceVerdict(verdicts, [{ ...services, isReady: false }])).toEqual([
+  expect(withServiceSummary(verdicts, [{ ...services, isReady: true }])).toEqual(verdicts);
+  expect(withServiceSummary(verdicts, [{ ...services, isReady: false }])).toEqual([
     { state: 'unready', text: 'unready' },
     { state: 'unready', text: 'Not ready: the ECS services of sessions in us-west-2 may not pick up a new endpoint.' },
   ]);

@@ -1,10 +1,10 @@
-import type { Dialogue } from '../../cli/runs/dialogue.ts';
-import { jsonText, type Line, rendered } from '../../cli/text.ts';
+import type { Prompter } from '../../cli/runs/prompts.ts';
+import { jsonText, type Line, renderLine } from '../../cli/text.ts';
 
 /**
  * A user who confirms every prompt, after `whileAsked` has run. `text` returns everything they have been shown so far.
  */
-export const recordedDialogue = (whileAsked?: () => Promise<void>): Dialogue & { readonly text: () => string } => {
+export const recordedDialogue = (whileAsked?: () => Promise<void>): Prompter & { readonly text: () => string } => {
   const read: Line[] = [];
   const show = (...lines: readonly Line[]): void => void read.push(...lines);
   return {
@@ -15,6 +15,6 @@ export const recordedDialogue = (whileAsked?: () => Promise<void>): Dialogue & {
       show(change);
       await whileAsked?.();
     },
-    text: () => read.map((line) => rendered(line, false)).join('\n'),
+    text: () => read.map((line) => renderLine(line, false)).join('\n'),
   };
 };

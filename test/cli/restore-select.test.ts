@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
-import type { CacheReading } from '../../cli/caches/read-cache.ts';
+import type { CacheState } from '../../cli/caches/read-cache.ts';
 import type { Batch } from '../../cli/restore/batch.ts';
-import { select } from '../../cli/restore/select.ts';
+import { selectForBatch } from '../../cli/restore/select.ts';
 import { unnamedDeployment as deployment } from '../../functions/contract/deployment.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { aDoubt, ago, answered, away, catalog, denied, home, now } from '../functions/backups/a-backup.ts';
 
 /** A cache whose clients moved to a restored cluster in the other Region this long ago. */
-const restored = (ms: number, unread: readonly string[] = []): CacheReading => {
+const restored = (ms: number, unread: readonly string[] = []): CacheState => {
   const epoch = { counter: 2, region: away };
   const read = {
     cluster: answered({ status: 'available', backup: 'b' }),
@@ -22,7 +22,7 @@ const old = restored(5 * hourMs);
 const atItsHome = { ...old, cache: { ...catalog, home: away } };
 const goHome = { fresh: true, region: home } as const;
 
-test.each<[string, Partial<Batch>, CacheReading, string]>([
+test.each<[string, Partial<Batch>, CacheState, string]>([
   ['a recent restore counts as done', {}, restored(minuteMs), 'unchanged'],
   ['an earlier one is not listed', {}, old, 'omit'],
   ['an earlier one counts as done while the Region is lost', {}, restored(5 * hourMs, [home]), 'unchanged'],
@@ -40,6 +40,6 @@ test.each<[string, Partial<Batch>, CacheReading, string]>([
   ],
 ])('with several caches, %s', (_, options, reading, expected) => {
   const batch: Batch = { all: true, names: [], request: {}, output: 'text', ...options };
-  const selection = select(batch, { reading, runs: [], all: [reading, old] });
+  const selection = selectForBatch(batch, { reading, runs: [], all: [reading, old] });
   expect(Object(selection).outcome ?? selection).toBe(expected);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { statusLead } from '../../cli/status/lead.ts';
+import { buildStatusHeadline } from '../../cli/status/headline.ts';
 import { nothingToDo } from '../../functions/paging/lead/lead.ts';
-import type { PlacedState } from '../../functions/restart/service-state.ts';
+import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { config, east, sessions, west } from '../support/sessions.ts';
 
 const web = { cluster: 'production', service: 'web' };
@@ -10,8 +10,8 @@ const network = Object.fromEntries(
 );
 
 /** The only service is in us-east-1 and has no network path to the primary in us-west-2. */
-const leadOf = (service: Partial<PlacedState>, subject: { canSwitchOver?: true }) =>
-  statusLead(
+const getHeadline = (service: Partial<RegionalServiceState>, subject: { canSwitchOver?: true }) =>
+  buildStatusHeadline(
     { clients: { state: 'served', detail: 'a test write passed' }, todos: [] },
     {
       name: 'sessions',
@@ -24,7 +24,7 @@ const leadOf = (service: Partial<PlacedState>, subject: { canSwitchOver?: true }
   );
 const wayBack = /start it in us-west-2, or .*gdf switchover sessions --region us-east-1 --dry-run$/;
 
-test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
+test.each<[string, Partial<RegionalServiceState>, { canSwitchOver?: true }, RegExp]>([
   ['follows', {}, { canSwitchOver: true }, wayBack],
   ['is restarting', { state: 'restarting' }, { canSwitchOver: true }, wayBack],
   [
@@ -37,7 +37,7 @@ test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
 ])(
   'if the only service has no path to the cache and %s, the status reports that first',
   (_, service, subject, todo) => {
-    const { line, todo: first, moreTodos } = leadOf(service, subject);
+    const { line, todo: first, moreTodos } = getHeadline(service, subject);
     expect(line).toMatch(
       /^The cache accepts writes: a test write passed\. No listed ECS service is known to be using the cache in us-west-2/,
     );
@@ -49,8 +49,8 @@ test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
 test('a service that has the current endpoint but no path prevents the all-clear, but the exit status is still 0', () => {
   const groups = Object.keys(network).map((name) => ({ kind: 'parameter', name, state: 'served' }) as const);
   const cache = { ...sessions, dns: 'none' as const, network, ecsServices: { [east]: [web], [west]: [web] } };
-  const leadWith = (isIdle?: true) =>
-    statusLead(
+  const headlineWith = (isIdle?: true) =>
+    buildStatusHeadline(
       { clients: { state: 'served', detail: 'a test write passed', groups }, todos: [] },
       {
         ...{ name: 'sessions', cache, inUse: west },
@@ -61,10 +61,10 @@ test('a service that has the current endpoint but no path prevents the all-clear
       },
       { flags: '', config },
     );
-  expect(leadWith()).toMatchObject({
+  expect(headlineWith()).toMatchObject({
     state: 'served',
     isIdle: false,
     line: 'The cache accepts writes: a test write passed. The ECS services in us-east-1 may have no network path to the cache.',
   });
-  expect(leadWith(true)).toMatchObject({ line: 'Clients can write: a test write passed.', todo: nothingToDo });
+  expect(headlineWith(true)).toMatchObject({ line: 'Clients can write: a test write passed.', todo: nothingToDo });
 });

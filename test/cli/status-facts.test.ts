@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { factsOfStatus } from '../../cli/status/facts.ts';
-import { raisedAlarmsIn } from '../../cli/status/open-problems.ts';
+import { collectStatusFacts } from '../../cli/status/facts.ts';
+import { listActiveAlarms } from '../../cli/status/open-problems.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
 import { nextStep } from '../../functions/advice/next-step.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { reconcileOwner } from '../../functions/state/claim.ts';
-import { calm, seenIn, type World } from '../functions/advice/a-world.ts';
+import { calm, observeWorld, type World } from '../functions/advice/a-world.ts';
 import { answered, recordOf } from '../support/readings.ts';
 import { claimBy } from '../support/run.ts';
 import { ago, east, west } from '../support/sessions.ts';
@@ -15,16 +15,16 @@ import { third, threeSessions, threeView } from '../support/three-regions.ts';
 const lost: World = { ...calm, primary: 'Region lost', checks: 20 };
 
 test('a paged outage determines the verdict while no health check can be read', () => {
-  expect(seenIn(lost, [[west, 'probe']]).status.availability.state).toBe('unserved');
+  expect(observeWorld(lost, [[west, 'probe']]).status.availability.state).toBe('unserved');
 });
 
 test('a change that began before the call is not attributed to that call', () => {
-  const { status } = seenIn({ ...lost, change: 'promotion' });
+  const { status } = observeWorld({ ...lost, change: 'promotion' });
   const regions = status.regions.map((each) => ({
     ...each,
     memory: answered({ ...memory(1), changingSince: ago(500) }),
   }));
-  expect([status, { ...status, regions }].map((each) => factsOfStatus(each).underWay?.kind)).toEqual([
+  expect([status, { ...status, regions }].map((each) => collectStatusFacts(each).activity?.kind)).toEqual([
     'promotion',
     'change',
   ]);
@@ -33,20 +33,20 @@ test('a change that began before the call is not attributed to that call', () =>
 test('a standby with a working cache is chosen over the preferred one', () => {
   const standby = (region: string, isStandbyDown: boolean) =>
     ({
-      ...seenIn({ ...lost, isStandbyDown }).status.regions[1],
+      ...observeWorld({ ...lost, isStandbyDown }).status.regions[1],
       region,
       group: answered(threeView(east)),
     }) as RegionReading;
   const chosen = [false, true].map((isDown) => {
     const regions = [standby(third, false), standby(west, isDown)];
-    return factsOfStatus({ ...seenIn(lost).status, datastore: threeSessions, regions }).standby?.region;
+    return collectStatusFacts({ ...observeWorld(lost).status, datastore: threeSessions, regions }).standby?.region;
   });
   expect(chosen).toEqual([west, third]);
 });
 
 test('rejected credentials do not prove an outage, and the advice points to the secret', () => {
-  const { status } = seenIn({ ...lost, primary: 'WRONGPASS', isStandbyDown: true });
-  expect([status.availability.state, nextStep(factsOfStatus(status)).code]).toEqual(['unknown', 'CorrectLogin']);
+  const { status } = observeWorld({ ...lost, primary: 'WRONGPASS', isStandbyDown: true });
+  expect([status.availability.state, nextStep(collectStatusFacts(status)).code]).toEqual(['unknown', 'CorrectLogin']);
 });
 
 test.each([
@@ -54,58 +54,58 @@ test.each([
   ['nodes lost', ['primary-down in us-west-2', 'replication-broken in us-west-2']],
 ] as const)('an alarm counts only until a health check refutes it (primary: %s)', (primary, raised) => {
   const alarms = answered(['primary-down', 'replication-broken'] as const);
-  const { status } = seenIn({ ...lost, primary });
+  const { status } = observeWorld({ ...lost, primary });
   const alarmed = { ...status, regions: status.regions.map((each) => ({ ...each, alarms })) };
-  expect(raisedAlarmsIn(alarmed).map(({ reason, region }) => `${reason} in ${region}`)).toEqual(raised);
+  expect(listActiveAlarms(alarmed).map(({ reason, region }) => `${reason} in ${region}`)).toEqual(raised);
   // The journal may have stopped recording checks before the outage.
-  expect(raisedAlarmsIn({ ...alarmed, readAt: status.readAt + 600_000 })).toHaveLength(4);
+  expect(listActiveAlarms({ ...alarmed, readAt: status.readAt + 600_000 })).toHaveLength(4);
 });
 
 /** The facts for a healthy primary, given this stored state in the standby's Region. */
 const factsWith = (standby: Partial<RegionReading>, isStandbyDown = false) => {
-  const { status } = seenIn({ ...lost, primary: 'well', isStandbyDown });
+  const { status } = observeWorld({ ...lost, primary: 'well', isStandbyDown });
   const regions = status.regions.map((each) => (each.region === west ? { ...each, ...standby } : each));
-  return factsOfStatus({ ...status, regions });
+  return collectStatusFacts({ ...status, regions });
 };
 
 test('a Reconcile pass is not offered as a run to follow', () => {
   const kinds = ['run-1', reconcileOwner('1')].map((owner) => {
     const claim = { ...claimBy('run-1'), owner };
-    return factsWith({ incident: answered({ datastore: 'sessions', claim }) }).underWay?.kind;
+    return factsWith({ incident: answered({ datastore: 'sessions', claim }) }).activity?.kind;
   });
   expect(kinds).toEqual(['run', undefined]);
 });
 
 test('a firing client alarm is the next thing to check, even though the test writes succeed', () => {
-  const { status } = seenIn({ ...lost, primary: 'well' });
-  const { remark } = factsOfStatus({ ...status, firing: [{ region: east, name: 'writes-fail' }] });
-  expect(remark).toEqual({ code: 'CheckClients', reason: 'writes-fail', region: east });
+  const { status } = observeWorld({ ...lost, primary: 'well' });
+  const { caveat } = collectStatusFacts({ ...status, firing: [{ region: east, name: 'writes-fail' }] });
+  expect(caveat).toEqual({ code: 'CheckClients', reason: 'writes-fail', region: east });
 });
 
 test.each([
   [60, undefined],
   [400, 'CheckClients'],
 ])('%i s after an outage, a client alarm that is still firing results in %s', (seconds, code) => {
-  const { status } = seenIn({ ...lost, primary: 'well' });
+  const { status } = observeWorld({ ...lost, primary: 'well' });
   const servedSince = new Date(status.readAt - seconds * 1000).toISOString();
   const incident = answered({
     datastore: 'sessions',
     outage: { since: servedSince, servedSince, told: [], revision: 1 },
   });
   const regions = status.regions.map((each) => ({ ...each, incident }));
-  expect(factsOfStatus({ ...status, regions, firing: [{ region: east, name: 'writes-fail' }] }).remark?.code).toBe(
+  expect(collectStatusFacts({ ...status, regions, firing: [{ region: east, name: 'writes-fail' }] }).caveat?.code).toBe(
     code,
   );
 });
 
 test('a blocker is listed before the alarm that it raises', () => {
-  expect(factsWith({ alarms: answered(['probe-ran']) }, true).remark).toMatchObject({ reason: 'StandbyDown' });
+  expect(factsWith({ alarms: answered(['probe-ran']) }, true).caveat).toMatchObject({ reason: 'StandbyDown' });
 });
 
 test('a failed check does not indicate a partition while the standby still publishes itself', () => {
-  const probe = seenIn(lost).status.regions[1]?.probe;
+  const probe = observeWorld(lost).status.regions[1]?.probe;
   const codes = [east, west].map(
-    (region) => factsWith({ probe, published: answered(recordOf(region, 1)) }).remark?.code,
+    (region) => factsWith({ probe, published: answered(recordOf(region, 1)) }).caveat?.code,
   );
   expect(codes).toEqual(['CheckLink', undefined]);
 });
@@ -116,13 +116,13 @@ test.each([
 ])(
   'if break glass has published a Region that the API reports as a secondary, and the status is %s, the step is %s',
   (state, code) => {
-    const { status } = seenIn({ ...lost, primary: 'well' });
+    const { status } = observeWorld({ ...lost, primary: 'well' });
     const regions = status.regions.map((each) => ({
       ...each,
       group: answered({ ...valueIfAnswered(each.group), status: state }),
       ...(each.region === west && { published: answered({ ...recordOf(west, 9), byHand: true }) }),
     })) as RegionReading[];
     const availability = { state: 'unknown', detail: 'the parameter differs from the roles' } as const;
-    expect(nextStep(factsOfStatus({ ...status, regions, availability })).code).toBe(code);
+    expect(nextStep(collectStatusFacts({ ...status, regions, availability })).code).toBe(code);
   },
 );

@@ -1,14 +1,14 @@
 import { expect, test } from '@jest/globals';
-import { deployedBy } from '../../cli/deployed.ts';
-import { automationKnown } from '../../cli/operator/switch-text.ts';
-import { isReady, readinessLines, readinessOfStatus, readinessVerdict } from '../../cli/ready/datastore-readiness.ts';
+import { parseDeployedState } from '../../cli/deployed.ts';
+import { getDisplayedAutomation } from '../../cli/operator/switch-text.ts';
+import { isReady, readinessLines, readinessOfStatus, summariseReadiness } from '../../cli/ready/datastore-readiness.ts';
 import { reachableTarget } from '../../cli/runs/target.ts';
 import { canAllWrite } from '../../cli/status/clients.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
 import type { Status } from '../../cli/status/read-status.ts';
 import { statusLines } from '../../cli/status/status-lines.ts';
-import { storedVerdict } from '../../cli/status/stored-verdict.ts';
-import { rendered } from '../../cli/text.ts';
+import { evaluateStoredAvailability } from '../../cli/status/stored-availability.ts';
+import { renderLine } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { configurationHash } from '../../functions/contract/deployed-settings.ts';
 import type { Intent, ProbeMemory } from '../../functions/contract/journal.ts';
@@ -57,7 +57,7 @@ const statusOf = (changes: Partial<Status>): Status => ({
 
 const shown = (changes: Partial<Status>): string =>
   statusLines(statusOf(changes), { flags: '', config: { account: '1', runbook: 'https://wiki.example.com/failover' } })
-    .map((line) => rendered(line, false))
+    .map((line) => renderLine(line, false))
     .join('\n');
 
 const unknown = { state: 'unknown', detail: '' } as const;
@@ -81,8 +81,8 @@ test('gdf status shows the remaining steps, and does not promise actions that au
   expect(shown({ regions: [reportOf(east), separated] })).toMatch(
     /Stop all writes to the old primary.*wiki.example.com/,
   );
-  const atWork = { ...separated, incident: answered({ ...takingOver, intent: undefined }) } as RegionReading;
-  expect(shown({ regions: [reportOf(east), atWork], availability: unknown })).toContain(
+  const inProgress = { ...separated, incident: answered({ ...takingOver, intent: undefined }) } as RegionReading;
+  expect(shown({ regions: [reportOf(east), inProgress], availability: unknown })).toContain(
     'A run is in progress in us-west-2',
   );
   const paused = {
@@ -145,13 +145,13 @@ test('gdf status only shows a lag while data is arriving', () => {
 });
 
 test('gdf status uses the deployed automation setting, never the one in a file that differs', () => {
-  const deployed = (variables: Record<string, string>) => deployedBy(variables, { config, name: 'sessions' });
+  const deployed = (variables: Record<string, string>) => parseDeployedState(variables, { config, name: 'sessions' });
   const other = { DEPLOYMENT: 'other/code' };
   expect(deployed({ ...other, DATASTORES: '{"sessions":["off","fast"]}' })).toMatchObject({ automation: 'off' });
   expect(deployed({ ...other, DATASTORES: '{}' })).toMatchObject({ isMissing: true });
   expect(deployed(other)).toMatchObject({ isOther: true, automation: undefined });
   expect(deployed({ DEPLOYMENT: `${configurationHash(config)}/code` })).toMatchObject({ automation: 'auto' });
-  expect(automationKnown({ configured: undefined, read: answered(undefined) }, now).automation).toBe('unknown');
+  expect(getDisplayedAutomation({ configured: undefined, read: answered(undefined) }, now).automation).toBe('unknown');
   const regions = [{ ...reportOf(east), deployed: deployedAs('approve') }];
   expect(shown({ regions })).toContain('differs from what is deployed in us-east-1. The file sets automation to auto');
 });
@@ -166,8 +166,10 @@ test('gdf status does not suggest responding to a request that operators were to
   const withIncident = (incident: object) =>
     shown({ regions: [reportOf(east), { ...reportOf(west), incident: answered(incident) } as RegionReading] });
   expect(withIncident(asking)).toContain('gdf approve');
-  const bothAsk = [east, west].map((region) => ({ ...reportOf(region), incident: answered(asking) }) as RegionReading);
-  expect(shown({ regions: bothAsk })).toContain('approve sessions --region REGION');
+  const bothRequestApproval = [east, west].map(
+    (region) => ({ ...reportOf(region), incident: answered(asking) }) as RegionReading,
+  );
+  expect(shown({ regions: bothRequestApproval })).toContain('approve sessions --region REGION');
   expect(withIncident({ ...asking, outage })).toContain('Nothing to do');
 });
 
@@ -186,7 +188,7 @@ test('gdf status does not claim that a rejected promotion moved the primary', ()
 });
 
 const at = (seconds: number): string => new Date(now - seconds * 1000).toISOString();
-const remembering = (pagedAt?: string, parts = {}): Partial<RegionReading> => ({
+const withStoredProblem = (pagedAt?: string, parts = {}): Partial<RegionReading> => ({
   memory: answered({
     datastore: 'sessions',
     sawItselfSecondary: true,
@@ -202,30 +204,30 @@ const promoted = {
 const given = JSON.stringify({ epoch: 1, region: east, promotedAt: at(60), by: 'ada' });
 const outage = { since: at(600), told: [{ topic: 'held:', at: at(300) }], revision: 1 };
 const uncheckedIn = (parts: { servedSince?: string }): Partial<RegionReading> => ({
-  ...remembering(undefined, { checkedAheadAt: at(7201), standing: [] }),
+  ...withStoredProblem(undefined, { checkedAheadAt: at(7201), standing: [] }),
   incident: answered({ datastore: 'sessions', outage: { since: at(7000), told: [], revision: 1, ...parts } }),
 });
 
 test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   [
     'a paged problem',
-    remembering(at(400)),
+    withStoredProblem(at(400)),
     /StandbyDown in us-west-2: Repair.*since 11:50:00 UTC: it is dead.*#standbydown/s,
   ],
   [
     'a problem whose resolution has not been paged yet',
-    remembering(undefined, { standing: [{ reason: 'StandbyDown', lastSeenAt: at(60), pagedAt: at(400) }] }),
+    withStoredProblem(undefined, { standing: [{ reason: 'StandbyDown', lastSeenAt: at(60), pagedAt: at(400) }] }),
     /did not find StandbyDown/,
   ],
   [
     'a Reconcile that has stopped',
-    remembering(undefined, { checkedAheadAt: at(7201) }),
+    withStoredProblem(undefined, { checkedAheadAt: at(7201) }),
     /has not run its checks for two hours/,
   ],
   ['checks that an outage suspends', uncheckedIn({}), /skips its readiness checks during an outage/],
   ['checks that wait for a move to settle', uncheckedIn({ servedSince: at(240) }), /skips its readiness checks/],
   ['checks that did not resume', uncheckedIn({ servedSince: at(660) }), /has not run its checks for two hours/],
-  ['a problem that may be transient', remembering(), /StandbyDown in us-west-2 would currently block a failover/],
+  ['a problem that may be transient', withStoredProblem(), /StandbyDown in us-west-2 would currently block a failover/],
   [
     'an alarm',
     { alarms: answered(['replication-broken']) },
@@ -261,7 +263,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
 test('gdf ready does not claim that all checks passed while none are running', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
   const lines = readinessLines({ config }, { ...readiness, unwatched: 'probe-ran' }).map((line) =>
-    rendered(line, false),
+    renderLine(line, false),
   );
   expect(lines.join('\n')).toMatch(
     /: checked at .*Would block a failover: health checks are not completing.*wait ten minutes/s,
@@ -272,7 +274,7 @@ test('gdf ready does not claim that all checks passed while none are running', (
 test('a positive gdf ready verdict shows the time of the oldest check', () => {
   const times = [5, 50, 20].map((minutes) => new Date(Date.now() - minutes * 60_000).toISOString());
   const all = times.map((checkedAt) => ({ datastore: 'sessions', region: west, checkedAt, findings: [] }));
-  expect(readinessVerdict(all)).toEqual([
+  expect(summariseReadiness(all)).toEqual([
     {
       state: 'ready',
       text: expect.stringMatching(`^Ready for a failover, as of .*${times[1]?.slice(11, 19)} UTC\\.$`),
@@ -295,7 +297,7 @@ test('gdf ready reports the setting for a cache that is too large, and a policy 
     { reason: 'ClientAlarmMissing', detail: denial, isBlocking: false },
   ];
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings };
-  const lines = readinessLines({ config }, readiness).map((line) => rendered(line, false));
+  const lines = readinessLines({ config }, readiness).map((line) => renderLine(line, false));
   expect(lines.join('\n')).toMatch(
     /block a failover: CacheTooLarge.*functionMemory.*Access is denied: an explicit deny/s,
   );
@@ -373,7 +375,7 @@ test('gdf status does not point clients back to an old primary while the new one
 test('gdf ready reports that it could not read the alarms', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
   const lines = readinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
-  expect(lines.map((line) => rendered(line, false)).join('\n')).toMatch(
+  expect(lines.map((line) => renderLine(line, false)).join('\n')).toMatch(
     /checked at .*Could not determine.*access is denied/s,
   );
 });
@@ -426,12 +428,12 @@ test.each<[what: string, RegionReading[], verdict: object]>([
     { state: 'served' },
   ],
 ])('gdf status gives the right verdict if %s', (_, regions, verdict) => {
-  expect(storedVerdict({ datastore, regions, readAt: now })).toMatchObject(verdict);
+  expect(evaluateStoredAvailability({ datastore, regions, readAt: now })).toMatchObject(verdict);
 });
 
 test('while Route 53 cannot be read, gdf status shows the DNS state that the primary Region recorded', () => {
   const standing = [{ reason: 'RecordNotChanged', detail: 'd', firstSeenAt: at(60), lastSeenAt: at(0) }];
-  const regions = [{ ...reportOf(east), ...remembering(undefined, { standing }) }];
+  const regions = [{ ...reportOf(east), ...withStoredProblem(undefined, { standing }) }];
   expect(shown({ datastore: withRecord, record: dark, regions })).toContain(
     'Point the clients that use cache.example.com',
   );

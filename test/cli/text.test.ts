@@ -1,14 +1,14 @@
 import { expect, test } from '@jest/globals';
 import { pageLines } from '../../cli/runs/page-lines.ts';
-import { changeOf } from '../../cli/runs/restore-cache.ts';
-import { flagsOf } from '../../cli/session.ts';
-import { columns, jsonText, rendered } from '../../cli/text.ts';
+import { describeRestoreChange } from '../../cli/runs/restore-cache.ts';
+import { formatSessionFlags } from '../../cli/session.ts';
+import { columns, jsonText, renderLine } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { advice, aws } from '../../functions/contract/advice.ts';
 
 test('control characters in untrusted text are escaped, so they cannot control the terminal', () => {
-  expect(rendered(['why: ', 'ok\x1b[2J\r\n\u202egnihton'], false)).toBe('why: ok\\x1b[2J\\x0d\\x0a\\u202egnihton');
-  expect(rendered({ text: 'a\x1b[0mb', style: 'bad' }, true)).toBe('\x1b[31ma\\x1b[0mb\x1b[39m');
+  expect(renderLine(['why: ', 'ok\x1b[2J\r\n\u202egnihton'], false)).toBe('why: ok\\x1b[2J\\x0d\\x0a\\u202egnihton');
+  expect(renderLine({ text: 'a\x1b[0mb', style: 'bad' }, true)).toBe('\x1b[31ma\\x1b[0mb\x1b[39m');
 });
 
 test('JSON output escapes control characters and stays valid JSON', () => {
@@ -23,7 +23,7 @@ test('columns stay aligned, however long the last cell is', () => {
     ['long', { text: 'x', style: 'bad' }, 'y'],
     ['b', 'a sentence of any length'],
   ]);
-  expect(rows.map((row) => rendered(row, false))).toEqual([
+  expect(rows.map((row) => renderLine(row, false))).toEqual([
     'a     b  c',
     'long  x  y',
     'b     a sentence of any length',
@@ -31,7 +31,7 @@ test('columns stay aligned, however long the last cell is', () => {
 });
 
 test("suggested commands repeat gdf's options, quoted for the shell where necessary", () => {
-  const flags = flagsOf({ config: 'my folder/failover.config.ts', profile: 'production' });
+  const flags = formatSessionFlags({ config: 'my folder/failover.config.ts', profile: 'production' });
   expect(flags).toBe(" --config 'my folder/failover.config.ts' --profile production");
 });
 
@@ -54,6 +54,6 @@ test("a page's AWS commands use the same endpoint as gdf, such as the sandbox", 
 });
 
 test('the confirmation does not announce a restore if clients are only pointed to an existing cluster', () => {
-  expect(changeOf('catalog', 'us-east-1', { existing: true })).toContain('Nothing will be restored');
-  expect(changeOf('catalog', 'us-west-2', {})).toContain('catalog will be restored in us-west-2');
+  expect(describeRestoreChange('catalog', 'us-east-1', { existing: true })).toContain('Nothing will be restored');
+  expect(describeRestoreChange('catalog', 'us-west-2', {})).toContain('catalog will be restored in us-west-2');
 });

@@ -1,26 +1,31 @@
 import { expect, test } from '@jest/globals';
-import { chosenOf, type DatastoreState, type OpenRun, runInTheWay } from '../../cli/evacuate/datastore-state.ts';
-import type { Ending } from '../../cli/evacuate/ending.ts';
-import { switchOverInTurn } from '../../cli/evacuate/move-all.ts';
-import { checkOrder, type Order, requestOf } from '../../cli/evacuate/order.ts';
+import {
+  type DatastoreState,
+  findBlockingRun,
+  type OpenRun,
+  selectDatastoresToMove,
+} from '../../cli/evacuate/datastore-state.ts';
+import { switchOverInBatches } from '../../cli/evacuate/move-all.ts';
 import { remedyLines } from '../../cli/evacuate/plan-lines.ts';
-import type { Plan } from '../../cli/evacuate/rehearse.ts';
-import type { Question } from '../../cli/operator/open-questions.ts';
-import { listOf } from '../../cli/operator/question-list.ts';
+import type { Plan } from '../../cli/evacuate/plan-move.ts';
+import { buildEvacuationInput, type EvacuationRequest, validateEvacuationRequest } from '../../cli/evacuate/request.ts';
+import type { EvacuationRunResult } from '../../cli/evacuate/run-result.ts';
+import { buildApprovalList } from '../../cli/operator/approval-list.ts';
+import type { PendingApproval } from '../../cli/operator/pending-approvals.ts';
 import config from '../../failover.config.ts';
 import { FailoverRequest, type Guard } from '../../functions/contract/request.ts';
 
 const [east, west, third] = ['us-east-1', 'us-west-2', 'eu-central-1'];
-const order: Order = { from: east, names: [] };
+const order: EvacuationRequest = { from: east, names: [] };
 
 const ended = (outcome: string, degraded: string[] = []) =>
-  ({ kind: 'ended', outcome: { outcome, degraded } }) as Ending;
+  ({ kind: 'ended', outcome: { outcome, degraded } }) as EvacuationRunResult;
 
 /** Simulates eight switchovers that take one round each. Returns the ones that ran concurrently in each round. */
-const roundsOf = async (endings: Readonly<Record<string, Ending>>, atWork = '') => {
+const simulateRounds = async (endings: Readonly<Record<string, EvacuationRunResult>>, atWork = '') => {
   const rounds: string[] = [];
-  const running = new Map<string, (ending: Ending) => void>();
-  const done = switchOverInTurn(
+  const running = new Map<string, (ending: EvacuationRunResult) => void>();
+  const done = switchOverInBatches(
     { atWork: [...atWork], waiting: [...'abcdefgh'] },
     (name) => new Promise((resolve) => running.set(name, resolve)),
   );
@@ -33,7 +38,7 @@ const roundsOf = async (endings: Readonly<Record<string, Ending>>, atWork = '') 
   return rounds.join(' ');
 };
 
-test.each<[what: string, endings: Record<string, Ending>, atWork: string, rounds: string]>([
+test.each<[what: string, endings: Record<string, EvacuationRunResult>, atWork: string, rounds: string]>([
   ['all are lossless', {}, '', 'a bcdef gh'],
   ['the first is lossy', { a: ended('lossy') }, '', 'a'],
   ['the first is degraded', { a: ended('lossless', ['the DNS record was not changed']) }, '', 'a'],
@@ -42,7 +47,7 @@ test.each<[what: string, endings: Record<string, Ending>, atWork: string, rounds
   ['two are already running', {}, 'xy', 'xy a bcdef gh'],
   ['one that is already running ends as lossy', { y: ended('lossy') }, 'xy', 'xy'],
 ])('a planned evacuation runs in the right rounds if %s', async (_, endings, atWork, rounds) => {
-  expect(await roundsOf(endings, atWork)).toBe(rounds);
+  expect(await simulateRounds(endings, atWork)).toBe(rounds);
 });
 
 const standing = (name: string, primaries: readonly string[], runs: readonly Partial<OpenRun>[] = []) => {
@@ -62,7 +67,7 @@ test('an evacuation selects the datastores that may be in the Region or are leav
     standing('unread', []),
     standing('leaving', [west], [{ movesFrom: east }]),
   ];
-  const chosen = (names: string[]) => chosenOf(standings, { ...order, names }).map(({ name }) => name);
+  const chosen = (names: string[]) => selectDatastoresToMove(standings, { ...order, names }).map(({ name }) => name);
   expect(chosen([])).toEqual(['here', 'contested', 'unread', 'leaving']);
   expect(chosen(['gone', 'here', 'gone'])).toEqual(['gone', 'here']);
 });
@@ -76,11 +81,11 @@ test.each<[state: OpenRun['state'], region: string, override: string[] | undefin
 ])(
   'with a run that %s in %s, a failover to us-west-2 that overrides %j is skipped: %s',
   (state, region, override, is) => {
-    expect(runInTheWay([{ state, region, execution: 'one' }], { to: west, override }) !== undefined).toBe(is);
+    expect(findBlockingRun([{ state, region, execution: 'one' }], { to: west, override }) !== undefined).toBe(is);
   },
 );
 
-test.each<[Partial<Order>, string]>([
+test.each<[Partial<EvacuationRequest>, string]>([
   [{ from: 'us-east1' }, 'did you mean us-east-1?'],
   [{ region: east }, 'us-east-1 is the Region being evacuated'],
   [{ names: ['sesions'] }, 'did you mean sessions?'],
@@ -89,13 +94,16 @@ test.each<[Partial<Order>, string]>([
   [{ failover: true, override: ['NotPersistant'] }, 'did you mean NotPersistent?'],
   [{ failover: true, override: ['DataUnknown'] }, '--by is required'],
 ])('the request %j is rejected before anything starts: %s', (wrong, message) => {
-  expect(() => checkOrder(config, { ...order, ...wrong })).toThrow(message);
+  expect(() => validateEvacuationRequest(config, { ...order, ...wrong })).toThrow(message);
 });
 
 test.each([order, { ...order, failover: true as const }])(
   'every run expects the primary to be in the Region being evacuated',
   (each) => {
-    expect(FailoverRequest.parse(requestOf(each, 'sessions'))).toMatchObject({ expectedPrimary: east, override: [] });
+    expect(FailoverRequest.parse(buildEvacuationInput(each, 'sessions'))).toMatchObject({
+      expectedPrimary: east,
+      override: [],
+    });
   },
 );
 
@@ -124,12 +132,16 @@ test('the command for moving without DNS omits datastores that are blocked for a
 test("approve --all skips a separation, a choice between Regions, the approver's own run, and a live primary", () => {
   const question = (datastore: string, action: string, requestedBy = 'alarm') => {
     const run = { requestedBy, trigger: requestedBy === 'alarm' ? 'automatic' : 'manual' };
-    return { request: { asked: { datastore, action } }, state: { run }, clients: { state: 'unknown' } } as Question;
+    return {
+      request: { asked: { datastore, action } },
+      state: { run },
+      clients: { state: 'unknown' },
+    } as PendingApproval;
   };
   const served = (datastore: string, ...waived: Guard[]) => {
     const { state, ...asked } = question(datastore, 'promote', 'grace');
     const assessment = { decision: { waived: waived.map((guard) => ({ guard })) } };
-    return { ...asked, state: { ...state, assessment }, clients: { state: 'served' } } as Question;
+    return { ...asked, state: { ...state, assessment }, clients: { state: 'served' } } as PendingApproval;
   };
   const questions = [
     question('a', 'promote'),
@@ -140,7 +152,7 @@ test("approve --all skips a separation, a choice between Regions, the approver's
     served('f', 'TooFewConfirmations'),
     served('g', 'DataStillArriving'),
   ];
-  expect(listOf(questions, { by: 'ada' }).map(({ leftOpen }) => leftOpen ?? 'answered')).toEqual([
+  expect(buildApprovalList(questions, { by: 'ada' }).map(({ leftOpen }) => leftOpen ?? 'answered')).toEqual([
     'answered',
     'Separation',
     'SeveralRegions',
@@ -150,5 +162,5 @@ test("approve --all skips a separation, a choice between Regions, the approver's
     'PrimaryTakesWrites',
     'answered',
   ]);
-  expect(listOf(questions, { by: 'ada', decline: true }).filter(({ leftOpen }) => leftOpen)).toEqual([]);
+  expect(buildApprovalList(questions, { by: 'ada', decline: true }).filter(({ leftOpen }) => leftOpen)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { plannedLines } from '../../cli/runs/failover-page.ts';
-import { gameDayWorkflow } from '../../cli/runs/hold-game-day.ts';
 import { failoverWorkflow } from '../../cli/runs/move-primary.ts';
+import { gameDayWorkflow } from '../../cli/runs/run-game-day.ts';
 import type { Session } from '../../cli/session.ts';
 import config from '../../failover.config.ts';
 import { aGameDay } from '../report/a-game-day.ts';

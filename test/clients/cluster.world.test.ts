@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
-import { fullLogin, Servers } from '../../bench/production/servers.ts';
+import { adminCredentials, Servers } from '../../bench/production/servers.ts';
 import { eventually } from '../support/eventually.ts';
 import { Driver, host, type Member, startMember } from './cluster/stage.ts';
 
@@ -28,13 +28,13 @@ const untilRead = async (member: Member): Promise<void> => {
 const setScene = async (servers: Servers, [east, west]: readonly [Member, Member], driver: Driver) => {
   for (const [name, member] of Object.entries({ east, west })) {
     member.set({ isSilent: false, isSecondary: false });
-    await member.entry.acl('SETUSER', fullLogin.username, '+cluster');
+    await member.entry.acl('SETUSER', adminCredentials.username, '+cluster');
     await member.primary.client('KILL', 'TYPE', 'NORMAL');
     await member.primary.pipeline().flushall().set(key, '9 us-east-1').set('shop:member', name).exec();
   }
   const members = { 'us-east-1': east.endpoint, 'us-west-2': west.endpoint };
   // The timeout is longer than the test timeout, so a program that waits for an unresponsive member fails the test.
-  const usual = { members, ...fullLogin, caFile: servers.certificate.caFile, timeoutMs: 600_000 };
+  const usual = { members, ...adminCredentials, caFile: servers.certificate.caFile, timeoutMs: 600_000 };
   const connect = async (more = {}) =>
     expect((await driver.ask('connect', { ...usual, ...more })).error).toBeUndefined();
   const where = () => driver.ask('get', 'member');
@@ -97,7 +97,7 @@ const rules: Record<string, (scene: Awaited<ReturnType<typeof setScene>>) => Pro
 
   'fails the commands of a client that never connected': async ({ east, driver, connect, untilLogged, moveWest }) => {
     await connect();
-    await east.entry.acl('SETUSER', fullLogin.username, '-cluster');
+    await east.entry.acl('SETUSER', adminCredentials.username, '-cluster');
     const command = driver.ask('incr', 'count');
     // redis-py fails immediately. ioredis queues the command.
     await (driver.child.spawnfile === 'python3' ? command : untilLogged(/client of us-east-1: .*NOPERM/));

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, type NetConnectOpts, type Socket } from 'node:net';
 import { createServer, type Server } from 'node:tls';
 import type { Certificate } from '../../sandbox/redis/certificates.ts';
-import { carry } from '../../sandbox/relay.ts';
+import { forwardConnection } from '../../sandbox/relay.ts';
 
 /** A cluster endpoint on localhost. It terminates TLS and forwards each new connection to `target`. */
 export class Front {
@@ -33,8 +33,8 @@ export class Front {
   }
 
   /** While the front is unreachable, it buffers all traffic. */
-  setDark(isDark: boolean): void {
-    this.#isDark = isDark;
+  setDark(isUnreachable: boolean): void {
+    this.#isDark = isUnreachable;
     this.#notify();
   }
 
@@ -62,7 +62,7 @@ export class Front {
         return () => void this.#listeners.delete(listener);
       },
     };
-    carry(client.pause(), { gate, connect: () => this.#connect(client) });
+    forwardConnection(client.pause(), { gate, connect: () => this.#connect(client) });
   }
 
   #connect(client: Socket): Socket {

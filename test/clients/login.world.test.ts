@@ -17,11 +17,11 @@ import { glide, Programs } from './programs.ts';
 const folder = mkdtempSync(path.join(tmpdir(), 'failover-login-'));
 const certificate = issueCertificate(['localhost'], folder);
 const login = { username: 'shop', password: 'secret' };
-const endings: (() => unknown)[] = [];
+const cleanups: (() => unknown)[] = [];
 
 const listening = async (server: Server): Promise<number> => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  endings.push(() => server.close());
+  cleanups.push(() => server.close());
   return (server.address() as AddressInfo).port;
 };
 
@@ -34,7 +34,7 @@ const startNode = (name: string) => {
   const users = `user default off\nuser ${login.username} on >${login.password} ~* +@all`;
   server.stdin.end(`port 0\nunixsocket "${socket}"\nsave ""\n${users}\n`);
   const redis = new Redis({ path: socket, ...login }).on('error', () => {});
-  endings.push(
+  cleanups.push(
     () => redis.disconnect(),
     () => server.kill('SIGKILL'),
   );
@@ -44,7 +44,7 @@ const startNode = (name: string) => {
 const startCluster = async (name: string) => {
   const node = startNode(name);
   const front = await Front.open(certificate, { path: node.socket });
-  endings.push(() => front.close());
+  cleanups.push(() => front.close());
   return { node, front, port: front.port };
 };
 
@@ -80,7 +80,7 @@ beforeAll(async () => {
 });
 afterAll(() => {
   programs.stop();
-  for (const end of endings) end();
+  for (const end of cleanups) end();
   rmSync(folder, { recursive: true });
 });
 

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import type { World } from '../../sandbox/world.ts';
 
 /** The result of one write. */
-export interface Written {
+export interface WriteResult {
   readonly key: string;
   readonly at: number;
   readonly error?: string;
@@ -37,7 +37,7 @@ const commands: Commands = {
 
 /** The programs in docs/clients, each writing ten times a second. */
 export class Programs {
-  readonly written: Readonly<Record<string, readonly Written[]>>;
+  readonly written: Readonly<Record<string, readonly WriteResult[]>>;
   readonly #children: ChildProcess[] = [];
 
   static in(world: World): Programs {
@@ -58,10 +58,10 @@ export class Programs {
     );
   }
 
-  #run([command = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): readonly Written[] {
+  #run([command = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): readonly WriteResult[] {
     const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'inherit'] });
     this.#children.push(child);
-    const written: Written[] = [];
+    const written: WriteResult[] = [];
     // GLIDE writes its log to the same stream.
     createInterface({ input: child.stdout }).on(
       'line',

@@ -24,7 +24,7 @@ const problemsOf = (change: object): readonly string[] => {
     return (error as InvalidConfig).problems;
   }
 };
-const ofCatalog = (restore: readonly object[], change?: object) =>
+const catalogProblems = (restore: readonly object[], change?: object) =>
   problemsOf({ backups: { catalog: cacheOf('catalog', restore, change) } });
 const { witness, datastores } = demo;
 
@@ -45,8 +45,8 @@ test.each([
 });
 
 test('a spare may have an id that is used only in the other Region', () => {
-  expect(ofCatalog([{ spare: 'catalog-usw2' }, { spare: 'catalog-use1' }])).toEqual([]);
-  expect(ofCatalog([{ spare: 'catalog-b' }, { spare: 'catalog-b' }])).toEqual([]);
+  expect(catalogProblems([{ spare: 'catalog-usw2' }, { spare: 'catalog-use1' }])).toEqual([]);
+  expect(catalogProblems([{ spare: 'catalog-b' }, { spare: 'catalog-b' }])).toEqual([]);
 });
 
 test('the copy of a datastore has no spare', () => {
@@ -60,17 +60,17 @@ test('the copy of a datastore has no spare', () => {
 test('IAM authentication requires a user group in the recovery Region, and in the home Region only if it has a spare', () => {
   const access = { tls: true, auth: { iam: { user: 'failover' } } };
   const grouped = { userGroups: ['caches'] };
-  expect(ofCatalog([{}, grouped], { access })).toEqual([]);
-  expect(ofCatalog([{ spare: 'b', ...grouped }, grouped], { access })).toEqual([]);
-  expect(ofCatalog([{ spare: 'b' }, {}], { access })).toEqual(
+  expect(catalogProblems([{}, grouped], { access })).toEqual([]);
+  expect(catalogProblems([{ spare: 'b', ...grouped }, grouped], { access })).toEqual([]);
+  expect(catalogProblems([{ spare: 'b' }, {}], { access })).toEqual(
     [home, away].map((region) => expect.stringContaining(`restore.${region}.userGroups: expected the user group`)),
   );
 });
 
 test('the home Region can have scheduled tests only if it has a spare', () => {
   const testSchedule = 'cron(0 10 ? * WED#1 *)';
-  expect(ofCatalog([{ testSchedule, spare: 'b' }])).toEqual([]);
-  expect(ofCatalog([{ testSchedule }])).toEqual([expect.stringContaining('unless the home Region has a spare')]);
+  expect(catalogProblems([{ testSchedule, spare: 'b' }])).toEqual([]);
+  expect(catalogProblems([{ testSchedule }])).toEqual([expect.stringContaining('unless the home Region has a spare')]);
 });
 
 test.each<[string, object]>([
@@ -84,7 +84,7 @@ test.each<[string, object]>([
 });
 
 test('`regions` is reported for a Region that no cache uses, but not for a Region that a cache is missing', () => {
-  expect(ofCatalog([], { replicationGroups: { [home]: 'catalog' } }).join('\n')).not.toMatch(/^regions/m);
+  expect(catalogProblems([], { replicationGroups: { [home]: 'catalog' } }).join('\n')).not.toMatch(/^regions/m);
   expect(problemsOf({ regions: [home, away, 'eu-west-1'], backups: { catalog: cacheOf('catalog') } })).toEqual([
     expect.stringMatching(/^regions: .*eu-west-1, which has none/),
   ]);
@@ -98,7 +98,7 @@ test.each<[string, object, object?]>([
   ['the latest published version', { warmUp: arnOf('lambda', 'function:warm:$LATEST.PUBLISHED') }],
   ['a record with underscores', {}, { dns: { zone: 'Z1', record: 'catalog_cache.eu_prod.internal' } }],
 ])('a value that AWS allows is accepted: %s', (_, atHome, change = {}) => {
-  expect(ofCatalog([atHome], change)).toEqual([]);
+  expect(catalogProblems([atHome], change)).toEqual([]);
 });
 
 test("ElastiCache's built-in IAM user and every valid email address are accepted", () => {
@@ -114,7 +114,7 @@ test.each<[string, object, object?]>([
   ['userGroups[0]: expected the id', { userGroups: ['FILL IN'] }],
   ['dns.record', {}, { dns: { zone: 'Z1', record: '_failover.catalog.internal' } }],
 ])('an unusable value is rejected: %s', (problem, atHome, change = {}) => {
-  expect(ofCatalog([atHome], change)).toEqual([expect.stringContaining(problem)]);
+  expect(catalogProblems([atHome], change)).toEqual([expect.stringContaining(problem)]);
 });
 
 test('too many caches for one stack are rejected in each Region that exceeds the limit', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { servicesIn } from '../../functions/contract/protected-caches.ts';
+import { listServicesInRegion } from '../../functions/contract/protected-caches.ts';
 
 const { sessions } = demo.datastores;
 const { catalog } = demo.backups ?? {};
@@ -18,8 +18,8 @@ const listing = (ofSessions: unknown, ofCatalog?: object) =>
 
 test('a service that two caches list counts as one service', () => {
   const config = listing({ 'us-west-2': [web] }, { ecsServices: { 'us-west-2': [web], 'us-east-1': [web] } });
-  expect(servicesIn(config, 'us-west-2')).toEqual([{ ...web, caches: ['sessions', 'catalog'] }]);
-  expect(servicesIn(config, 'us-east-1')).toEqual([{ ...web, caches: ['catalog'] }]);
+  expect(listServicesInRegion(config, 'us-west-2')).toEqual([{ ...web, caches: ['sessions', 'catalog'] }]);
+  expect(listServicesInRegion(config, 'us-east-1')).toEqual([{ ...web, caches: ['catalog'] }]);
 });
 
 test.each<[string, unknown, object?]>([

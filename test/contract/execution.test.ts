@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { GivenExecution } from '../../functions/contract/execution.ts';
+import { ExecutionInput } from '../../functions/contract/execution.ts';
 import { StepInput } from '../../functions/contract/run-state.ts';
 import { aRun } from '../support/run.ts';
 
@@ -9,7 +9,7 @@ test.each([
   ['as Step Functions reports it before any redrive', { Id: 'arn' }, undefined],
   ['as Step Functions reports it after one redrive', { Id: 'arn', RedriveCount: 1, RedriveTime: 'now' }, 1],
 ])('a step reads the redrive count %s', (_, context, redrive) => {
-  expect(GivenExecution.parse({ ...execution, context })).toEqual({ ...execution, redrive });
+  expect(ExecutionInput.parse({ ...execution, context })).toEqual({ ...execution, redrive });
   expect(StepInput.parse({ state: { run: aRun() }, execution: context }).redrive).toBe(redrive);
 });
 

@@ -4,7 +4,7 @@ import type * as z from 'zod';
 import type { Config } from '../../functions/contract/config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { Policy } from '../../functions/contract/policy.ts';
-import { memoryInForce } from '../../functions/readiness/function-memory.ts';
+import { getEffectiveMemory } from '../../functions/readiness/function-memory.ts';
 import type { ConfigInput } from '../../infra/index.ts';
 import { literal, pageFile, rewritten, settings, withChildren } from '../../script/write-configuration.ts';
 import { pageOf } from './markdown.ts';
@@ -20,7 +20,7 @@ test('docs/configuration.md matches the output of `node script/write-configurati
 });
 
 test('each comment states the default that applies', () => {
-  const memory = (tls: boolean) => memoryInForce({ access: { tls } });
+  const memory = (tls: boolean) => getEffectiveMemory({ access: { tls } });
   const special: Readonly<Record<string, string>> = {
     policy: '{}',
     functionMemory: `${memory(true)} with TLS, ${memory(false)} without`,

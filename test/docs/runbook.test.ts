@@ -10,8 +10,8 @@ import { differencePage } from '../../functions/paging/pages/difference.ts';
 import { helpPage } from '../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
 import * as rows from '../../functions/problems/catalogue.ts';
-import { reasonOf } from '../../functions/problems/problem.ts';
-import { anotherError } from '../../functions/shared/runbook-link.ts';
+import { toProblemName } from '../../functions/problems/problem.ts';
+import { otherErrorSection } from '../../functions/shared/runbook-link.ts';
 import { rewritten } from '../../script/write-runbook.ts';
 import { messageOf, printed } from '../support/printed.ts';
 import { aRun } from '../support/run.ts';
@@ -102,7 +102,7 @@ test('the runbook explains only names that exist', () => {
     ...errors.map(({ name }) => name),
   ];
   const headings = [...holds.keys(), ...differences.keys(), ...failures.keys()];
-  expect(headings.filter((name) => !names.includes(name))).toEqual([anotherError]);
+  expect(headings.filter((name) => !names.includes(name))).toEqual([otherErrorSection]);
 });
 
 const availability: Availability = { state: 'unknown', detail: 'd' };
@@ -141,16 +141,19 @@ const failed = (name: string, remedy: string | undefined): string =>
 
 const differs = (reason: string): string =>
   messageOf(
-    differencePage({ datastore: 'sessions', region: west, availability }, { reason: reasonOf(reason), detail: 'd' }),
+    differencePage(
+      { datastore: 'sessions', region: west, availability },
+      { reason: toProblemName(reason), detail: 'd' },
+    ),
   ).body;
 
 test.each([
   ...[...guards, ...switchoverGuards].map((guard) => [guard, held({ objections: [{ guard, reason: 'r' }] })]),
   ...HoldName.options.map((heldBy) => [heldBy, held({ heldBy })]),
   ...errors.map(({ name, remedy }) => [name, failed(name, printed(remedy))]),
-  [anotherError, failed('States.Timeout', undefined)],
+  [otherErrorSection, failed('States.Timeout', undefined)],
   ...reasons.map((reason) => [reason, differs(reason)]),
-  [anotherError, differs('ThrottlingException')],
+  [otherErrorSection, differs('ThrottlingException')],
 ])('a page about %s links to its section', (name = '', body = '') => {
   const [, link = ''] = /\nRunbook: docs\/runbook\.md#([\w-]+).*$/.exec(body) ?? [];
   expect(printed(runbookSection(name))).toBe(`docs/runbook.md#${link}`);

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { createIam } from '../../sandbox/iam.ts';
 import { iamFaultsIn } from '../infra/iam-reference.ts';
@@ -27,7 +27,7 @@ const mayStart = (role: string, machine: string): boolean => {
 };
 
 test.each([undefined, 'staging'])('in the deployment %s, only approvers may start an approval', (name) => {
-  const { machine } = namesIn({ name, account: '111122223333' });
+  const { machine } = deploymentNames({ name, account: '111122223333' });
   const [approval, ...others] = [names.approval, names.stateMachine, names.backup, names.restore].map(machine);
   const roles = ['pipeline', 'FailoverApprover'];
   expect(roles.filter((role) => mayStart(role, String(approval)))).toEqual(['FailoverApprover']);

@@ -1,10 +1,10 @@
-import { milestonesOf } from '../../sandbox/drill/milestones.ts';
-import type { Observation, Stored, Write } from '../../sandbox/drill/observation.ts';
-import { sceneOf } from '../../sandbox/drill/scene.ts';
+import { findDrillMilestones } from '../../sandbox/drill/milestones.ts';
+import type { Observation, StoredKey, Write } from '../../sandbox/drill/observation.ts';
+import { selectDrillScene } from '../../sandbox/drill/scene.ts';
 import type { Entry, EntryKind } from '../../sandbox/history.ts';
 import { config, east, endpointOf, west } from '../support/sessions.ts';
 
-export const scene = sceneOf(config);
+export const scene = selectDrillScene(config);
 
 /** All times are seconds after the blackout. */
 export const at = (seconds: number): number => Date.parse('2026-11-23T12:00:00.000Z') + seconds * 1000;
@@ -79,7 +79,7 @@ const timeToLiveMs = 600_000;
 const endedAt = at(70);
 
 /** The clients' keys on a new primary that has these writes. */
-export const stored = (writes: readonly Write[]): Map<string, Stored> =>
+export const stored = (writes: readonly Write[]): Map<string, StoredKey> =>
   new Map(
     writes.map(({ key, value, at: written }) => [
       key,
@@ -103,8 +103,8 @@ export const aDrill = (changes: Partial<Observation> = {}): Observation => {
     broken: [],
     oldPrimaryLink: 'up',
     clientsStoppedAt: endedAt,
-    milestones: milestonesOf(entries, scene),
-    byDefault: [write('default', -1, east), write('default', 61, east)],
+    milestones: findDrillMilestones(entries, scene),
+    defaultClient: [write('default', -1, east), write('default', 61, east)],
     readsAt: [],
     published: { [east]: published(west), [west]: published(west) },
     record: { target: endpointOf(west), epoch: `2 ${west}` },

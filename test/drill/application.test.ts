@@ -1,6 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { judgeApplication } from '../../sandbox/drill/application/checks.ts';
-import { applicationLines, figuresOf, type ObservedApplication } from '../../sandbox/drill/application/observed.ts';
+import { evaluateApplication } from '../../sandbox/drill/application/checks.ts';
+import {
+  applicationLines,
+  type ObservedApplication,
+  summariseApplication,
+} from '../../sandbox/drill/application/observed.ts';
 import { readFlags } from '../../sandbox/drill/flags.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 import { at, effect, entry, published, scene } from './a-drill.ts';
@@ -62,12 +66,12 @@ test.each<[string, Partial<ObservedApplication>, string[]]>([
   ],
   ['is reported too early', { entries: [moved(40, east), called(41), paged, stopped] }, ['rollout-was-paged']],
 ])('the drill evaluates an application that %s', (_, change, failed) => {
-  const verdicts = judgeApplication({ ...observed, ...change }, at(-5));
+  const verdicts = evaluateApplication({ ...observed, ...change }, at(-5));
   expect(verdicts.flatMap(({ check, held }) => (held ? [] : check))).toEqual(failed);
 });
 
 test('the drill counts lost writes, and a late write to the old primary does not end the outage', () => {
-  const figures = figuresOf(observed);
+  const figures = summariseApplication(observed);
   expect(figures).toEqual([
     { region: west, restarts: 1, calledAfterMs: 1000, outageMs: 47_000, acknowledged: 5, lost: 2 },
   ]);

@@ -1,15 +1,15 @@
 import { expect, test } from '@jest/globals';
-import { rendered } from '../../cli/text.ts';
+import { renderLine } from '../../cli/text.ts';
 import { UsageError } from '../../sandbox/commands/command-line.ts';
-import { checks, judge } from '../../sandbox/drill/checks.ts';
+import { checks, runDrillChecks } from '../../sandbox/drill/checks.ts';
 import { readFlags, timeLimitMs } from '../../sandbox/drill/flags.ts';
 import { proxyClientBackAt } from '../../sandbox/drill/measure.ts';
 import type { Observation } from '../../sandbox/drill/observation.ts';
-import { observedIn } from '../../sandbox/drill/observed.ts';
-import { DrillReport, reportOf } from '../../sandbox/drill/report.ts';
-import { sceneOf } from '../../sandbox/drill/scene.ts';
-import { summaryOf } from '../../sandbox/drill/summary.ts';
-import { lineOf, narrator } from '../../sandbox/drill/timeline.ts';
+import { buildDrillObservations } from '../../sandbox/drill/observed.ts';
+import { buildDrillReport, DrillReport } from '../../sandbox/drill/report.ts';
+import { selectDrillScene } from '../../sandbox/drill/scene.ts';
+import { formatDrillSummary } from '../../sandbox/drill/summary.ts';
+import { createEntryFormatter, formatDrillEntry } from '../../sandbox/drill/timeline.ts';
 import { SandboxError } from '../../sandbox/world.ts';
 import { configWith, east, endpointOf, outside, sessions, west } from '../support/sessions.ts';
 import { withTakeover } from '../support/takeover.ts';
@@ -61,7 +61,7 @@ const violations: readonly (readonly [check: string, change: Partial<Observation
 ];
 
 test.each(violations)('the %s check reports a violation (case %#)', (name, change, says) => {
-  const verdict = judge(aDrill(change)).find(({ check }) => check === name);
+  const verdict = runDrillChecks(aDrill(change)).find(({ check }) => check === name);
   expect(verdict?.violations.join('\n')).toMatch(says);
 });
 
@@ -74,11 +74,11 @@ test.each<[string, Partial<Observation>]>([
   ['a write that is lost after the recovery point', { stored: stored(allWrites.filter((each) => each.at !== at(-1))) }],
   ['a function that fails in the unreachable Region', plus(failed(east))],
 ])('every check accepts %s', (_, change) => {
-  expect(judge(aDrill(change)).filter(({ held }) => !held)).toEqual([]);
+  expect(runDrillChecks(aDrill(change)).filter(({ held }) => !held)).toEqual([]);
 });
 
 const report = (observation: Observation): DrillReport =>
-  reportOf(observation, judge(observation), {
+  buildDrillReport(observation, runDrillChecks(observation), {
     startedAt: at(-30),
     setUpMs: 2_000,
     endedAt: at(71),
@@ -126,8 +126,8 @@ test('the report has the documented format, measured times and counts', () => {
 
 test('the summary lists every check, with the violations of each failed check', () => {
   const made = report(aDrill({ oldPrimaryLink: 'down' }));
-  const text = summaryOf(made)
-    .map((line) => rendered(line, false))
+  const text = formatDrillSummary(made)
+    .map((line) => renderLine(line, false))
     .join('\n');
   for (const { title } of made.checks) expect(text).toContain(title);
   expect(text).toMatch(/FAILED {2}us-east-1 replicates from us-west-2\n +its link to the new primary is down/);
@@ -142,7 +142,7 @@ test('in the HTML report, a client that never recovered is shown as still waitin
     ...client,
     writes: client.writes.filter(({ region }) => region === east),
   }));
-  const [client] = observedIn({ ...drill, clients }, { verdicts: [], arranged: [] }).clients;
+  const [client] = buildDrillObservations({ ...drill, clients }, { verdicts: [], arranged: [] }).clients;
   expect(client?.waits).toEqual([{ from: clients[0]?.writes.at(-1)?.at }]);
 });
 
@@ -158,7 +158,7 @@ test.each([
   ],
   [entry(1, 'call', 'ssm:GetParameter'), undefined],
 ])('the drill prints a line for each event that matters to the user (case %#)', (happened, line) => {
-  expect(lineOf(happened, scene)).toBe(line);
+  expect(formatDrillEntry(happened, scene)).toBe(line);
 });
 
 test('the drill prints a repeated step once per run', () => {
@@ -169,7 +169,7 @@ test('the drill prints a repeated step once per run', () => {
     ['second', 'CheckPromotion'],
   ] as const;
   const entries = steps.map(([execution, name]) => entry(1, 'state', name, { execution, at: 'entered', type: 'Task' }));
-  expect(entries.map(narrator(scene)).map((line) => line?.split(' ').at(-1))).toEqual([
+  expect(entries.map(createEntryFormatter(scene)).map((line) => line?.split(' ').at(-1))).toEqual([
     'CheckPromotion',
     'UpdateDns',
     undefined,
@@ -178,8 +178,10 @@ test('the drill prints a repeated step once per run', () => {
 });
 
 test("the drill takes down the home Region, promotes the preferred Region, and runs the clients in their alarm's Region", () => {
-  expect(scene).toMatchObject({ home: east, standby: west, members: [east, west], clientsAt: outside });
-  expect(() => sceneOf(configWith({ policy: { ...sessions.policy, automation: 'approve' } }))).toThrow(SandboxError);
+  expect(scene).toMatchObject({ home: east, standby: west, members: [east, west], clientRegion: outside });
+  expect(() => selectDrillScene(configWith({ policy: { ...sessions.policy, automation: 'approve' } }))).toThrow(
+    SandboxError,
+  );
 });
 
 test.each([
@@ -230,18 +232,16 @@ test.each([
 
 test('the Route 53 control plane only goes down with us-east-1 if DNS can fail over without it', () => {
   const config = configWith(withTakeover);
-  expect([sceneOf(config), sceneOf(config, 'switchover'), scene].map(({ losesRoute53 }) => losesRoute53)).toEqual([
-    true,
-    false,
-    false,
-  ]);
+  expect(
+    [selectDrillScene(config), selectDrillScene(config, 'switchover'), scene].map(({ losesRoute53 }) => losesRoute53),
+  ).toEqual([true, false, false]);
   expect(readFlags(['--route53-up'])).toMatchObject({ route53Up: true });
 });
 
 test('a drill without the control plane fails unless the takeover flag restored the clients', () => {
   const seen = effect(55, 'route53:HealthChanged', west, { path: '/sessions', isHealthy: false });
   const found = (change: Partial<Observation>) =>
-    judge(aDrill({ scene: sceneOf(configWith(withTakeover)), ...change })).find(
+    runDrillChecks(aDrill({ scene: selectDrillScene(configWith(withTakeover)), ...change })).find(
       ({ check }) => check === 'name-followed',
     )?.violations;
   expect(found(plus(seen))).toEqual([]);
@@ -261,7 +261,9 @@ test.each([
 ] as const)('the --proxy checks evaluate a client that %s', (_, kind, kept, lost, failed) => {
   const writesAt = (times: readonly number[]) => times.map((seconds) => write('default', seconds, west));
   const scene = { ...aDrill().scene, kind, proxy: true } as const;
-  const verdicts = judge(aDrill({ scene, byDefault: writesAt([...kept, ...lost]), stored: stored(writesAt(kept)) }));
+  const verdicts = runDrillChecks(
+    aDrill({ scene, defaultClient: writesAt([...kept, ...lost]), stored: stored(writesAt(kept)) }),
+  );
   expect(verdicts.flatMap(({ check, held }) => (held || !check.startsWith('proxy') ? [] : check))).toEqual(failed);
 });
 
@@ -276,11 +278,11 @@ test.each([
     ['it lost 1 writes. The first is drill:default:20'],
   ],
 ])('the --stale-reads checks evaluate a client that %s', (_, reads, lost, violations) => {
-  const verdicts = judge(
+  const verdicts = runDrillChecks(
     aDrill({
       scene: { ...scene, proxy: true, staleReads: true },
       readsAt: reads.map(at),
-      byDefault: lost.map((seconds) => write('default', seconds, west)),
+      defaultClient: lost.map((seconds) => write('default', seconds, west)),
     }),
   ).filter(({ check }) => ['proxy-read', 'proxy-lost-nothing'].includes(check));
   expect(verdicts.flatMap((verdict) => verdict.violations)).toEqual(violations);
@@ -288,5 +290,7 @@ test.each([
 
 test('with stale reads, a write to the promoted replica before the key changes does not end the outage', () => {
   const byDefault = [53.1, 53.2, 55, 55.6].map((seconds) => write('default', seconds, west));
-  expect(proxyClientBackAt(aDrill({ scene: { ...scene, proxy: true, staleReads: true }, byDefault }))).toBe(at(55));
+  expect(
+    proxyClientBackAt(aDrill({ scene: { ...scene, proxy: true, staleReads: true }, defaultClient: byDefault })),
+  ).toBe(at(55));
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { publishedIn } from '../../sandbox/drill/observe.ts';
+import { readPublishedEndpoints } from '../../sandbox/drill/observe.ts';
 import { recordOf } from '../support/readings.ts';
 import { east, west } from '../support/sessions.ts';
 
@@ -11,5 +11,5 @@ test('a missing or invalid parameter is treated as unpublished and does not thro
   };
   const world = { ssm: { value: (region: string) => values[region] } };
   const scene = { members: [east, west, 'eu-west-1', 'eu-central-1'], parameter: '/failover/sessions/endpoint' };
-  expect(publishedIn(world, scene)).toEqual({ [east]: recordOf(east, 3) });
+  expect(readPublishedEndpoints(world, scene)).toEqual({ [east]: recordOf(east, 3) });
 });

@@ -1,11 +1,11 @@
-import { stating } from '../../functions/contract/advice.ts';
+import { withStatement } from '../../functions/contract/advice.ts';
 import type { Page, PageKind } from '../../functions/contract/page.ts';
 import type { Statement } from '../../functions/contract/statement.ts';
 import type { ProblemName } from '../../functions/problems/problem.ts';
 import { messageOf } from '../support/printed.ts';
 import type { Event } from './events.ts';
 import { actNamed } from './plots.ts';
-import { told } from './readings/reading.ts';
+import { wrapOutput } from './readings/reading.ts';
 import {
   type Command,
   type Group,
@@ -29,10 +29,10 @@ export const event = (at: number, act: string, region = east): Event => ({
 });
 export const fault: Event = { ...event(0, '@ is dark'), until: 20 * minute };
 
-export type Told = Partial<Story> & { readonly down?: Group };
+export type StoryOverrides = Partial<Story> & { readonly down?: Group };
 
 /** Half an hour in which clients write to us-east-1. The group `down` cannot write from minute 5 to minute 20. */
-export const story = ({ down, ...more }: Told): Story => {
+export const story = ({ down, ...more }: StoryOverrides): Story => {
   const isDown = (at: number) => down !== undefined && at >= 5 * minute && at < 20 * minute;
   return {
     ...{ name: 'sessions', isCache: false, regions, policy: { persistence: 20, lossLimit: 30, approval: 900 } },
@@ -78,7 +78,13 @@ export const page = (at: number, kind: PageKind, more: Partial<Page> = {}, lossM
   const sent = made(kind, more);
   const { subject, body } = messageOf(sent);
   return {
-    ...{ at: at * minute, region: sent.region, subject, message: body, ...told({ subject, text: body, page: sent }) },
+    ...{
+      at: at * minute,
+      region: sent.region,
+      subject,
+      message: body,
+      ...wrapOutput({ subject, text: body, page: sent }),
+    },
     truth: { lossMs, wholeLossMs: lossMs, idleMs: 0, running: [], dark: [], keys: 0, leadsRight: false },
   };
 };
@@ -88,7 +94,7 @@ export const difference = (at: number, problem: ProblemName, more: Partial<Page>
 
 /** A page that makes one statement. */
 export const stated = (code: Statement['code'], value?: Statement['value']): Partial<Page> => ({
-  facts: [stating(code, '', value)],
+  facts: [withStatement(code, '', value)],
 });
 
 /** An incident from one minute to another. `says` is the page that opens it. */
@@ -99,7 +105,7 @@ export const incident = (
 ): SeenAlert[] => {
   const alert = {
     ...{ region: west, key: `failover/sessions/${west}/HELD`, subject: 'HELD', isForPeople: false },
-    ...told({ text: '', page: made('held', says) }),
+    ...wrapOutput({ text: '', page: made('held', says) }),
     ...more,
   };
   const end = to === undefined ? [] : [{ ...alert, at: to * minute, state: 'OK' }];
@@ -113,12 +119,12 @@ export const ran = (
   { result = '', says, ...more }: Partial<Command> & { result?: string; says?: Partial<Page> } = {},
 ): Command => ({
   ...{ line, at: at * minute, endedAt: (at + 1) * minute, status: 0, result },
-  ...told({ result, text: result, shown: says ? [made('held', says)] : [] }),
+  ...wrapOutput({ result, text: result, shown: says ? [made('held', says)] : [] }),
   ...more,
 });
 
 /** Overrides the snapshots from minute 5 to the given minute. */
-export const until = (to: number, change: Partial<Snapshot>): Told => ({
+export const until = (to: number, change: Partial<Snapshot>): StoryOverrides => ({
   looks: story({}).looks.map((look) =>
     look.at >= 5 * minute && look.at <= to * minute ? { ...look, ...change } : look,
   ),

@@ -4,7 +4,7 @@ import type { AllCaches } from './all-caches.ts';
 import type { Command, SeenPage } from './story.ts';
 
 /** The tools that an act can use in addition to the stage. */
-export interface Means {
+export interface ActTools {
   /** Runs a gdf command as an operator would, and records its output in the story. */
   readonly gdf: (line: string) => Promise<Command>;
   /** Starts a planned restore, and performs the follow-up steps that gdf prints. */
@@ -33,7 +33,7 @@ export interface Act {
   /** Whether it can happen in a configuration. By default it can. */
   readonly fits?: (stage: Pick<Stage, 'config' | 'datastore'>) => boolean;
   /** For a lasting fault, returns the function that ends the fault. */
-  readonly begin: (stage: Stage, region: string, means: Means) => unknown;
+  readonly begin: (stage: Stage, region: string, means: ActTools) => unknown;
 }
 
 const actBy =
@@ -51,7 +51,7 @@ export const typed =
     void gdf(`gdf ${command} ${datastore} ${options.replace('@', region)}`.trim());
 
 /** Stores the cache's current password in a Region's secret. A cache with a user group also needs the user name. */
-export const storeLogin = ({ config, datastore, people, caches }: Stage, region: string): void => {
+export const storeCredentials = ({ config, datastore, people, caches }: Stage, region: string): void => {
   const user = config.backups?.[datastore]?.restore[region]?.userGroups && { username: 'failover' };
   people.putSecret(region, JSON.stringify({ ...user, password: caches.password }));
 };

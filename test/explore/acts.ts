@@ -1,14 +1,14 @@
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { highestCounter } from '../../functions/contract/epoch.ts';
 import { names, redisKeys } from '../../functions/contract/names.ts';
-import { onlyTag } from '../../functions/redis/hash-tags.ts';
-import { usualDelays } from '../../sandbox/aws/services/elasticache/settings.ts';
+import { singleShardTag } from '../../functions/redis/hash-tags.ts';
+import { defaultCacheDelays } from '../../sandbox/aws/services/elasticache/settings.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Path } from '../stage/stage.ts';
 import { type Act, fault, outageOf, person, unlessDeleted } from './act.ts';
 import { endpointActs } from './parameter-acts.ts';
 import { startAndApprove, startOffered } from './people.ts';
-import { isOfCloudWatch } from './readings/pages.ts';
+import { isFromCloudWatch } from './readings/pages.ts';
 
 /** The events that a step can wait for. A step waits for at most 15 minutes and then acts anyway. */
 export const moments = {
@@ -17,7 +17,7 @@ export const moments = {
   'a promoted Region takes writes': ({ name }: Entry) => name === 'elasticache:writable',
   'it was published': ({ name, kind, detail }: Entry) =>
     kind === 'effect' && name === 'ssm:PutParameter' && String(detail?.parameter).endsWith('/endpoint'),
-  'a page came': ({ kind, detail }: Entry) => kind === 'page' && !isOfCloudWatch(String(detail?.subject)),
+  'a page came': ({ kind, detail }: Entry) => kind === 'page' && !isFromCloudWatch(String(detail?.subject)),
 } as const;
 
 /** Only a game day with an outage or an act on an ECS service waits for one of the additional events. */
@@ -41,7 +41,7 @@ const cutOff =
 const promotionCall = { service: 'elasticache', operation: 'FailoverGlobalReplicationGroup' } as const;
 
 /** Variations in how ElastiCache handles promotions, which are undocumented or happen only occasionally. */
-const promotionsDiffer: readonly Act[] = [
+const promotionVariants: readonly Act[] = [
   fault(1, 'promotions are refused while the primary is dark', ({ elasticache: { behaviour } }) => {
     behaviour.failoverWhilePrimaryDark = 'refused';
     return () => {
@@ -111,7 +111,7 @@ const storedValues: readonly Act[] = [
     people.turnSwitch(region, 'maintenance'),
   ),
   person(1, 'the acknowledgement for @ is no JSON', ({ people, datastore, config }, region) =>
-    people.putParameter(region, namesIn(config).acknowledgedParameter(datastore), 'yes'),
+    people.putParameter(region, deploymentNames(config).acknowledgedParameter(datastore), 'yes'),
   ),
   ...Object.entries({
     'is evicted': undefined,
@@ -119,13 +119,13 @@ const storedValues: readonly Act[] = [
     'comes back from a backup': '1 us-east-1',
   }).map(([what, value]) =>
     person(1, `the key in @ ${what}`, ({ caches, see }, region) => {
-      if (see.takesWrites(region)) caches.overwriteKey(region, value);
+      if (see.acceptsWrites(region)) caches.overwriteKey(region, value);
     }),
   ),
   ...Object.entries({ 'a high epoch': 40, 'a far epoch': 4e9, 'the last epoch': highestCounter }).map(
     ([what, counter]) =>
       person(1, `the key gets ${what} of @`, ({ caches, see, regions }, region) => {
-        for (const each of regions.filter(see.takesWrites)) caches.overwriteKey(each, `${counter} ${region}`);
+        for (const each of regions.filter(see.acceptsWrites)) caches.overwriteKey(each, `${counter} ${region}`);
       }),
   ),
   ...Object.entries({
@@ -134,8 +134,8 @@ const storedValues: readonly Act[] = [
     'a time in the far future': (now: number) => JSON.stringify({ writtenAt: now * 2, count: 1000 }),
   }).map(([what, valueAt]) =>
     person(1, `the heartbeat in @ gets ${what}`, ({ caches, see, now }, region) => {
-      const key = redisKeys.heartbeat(onlyTag);
-      if (see.takesWrites(region)) caches.nemesis.overwrite(caches.clusterIn(region), key, valueAt(now()));
+      const key = redisKeys.heartbeat(singleShardTag);
+      if (see.acceptsWrites(region)) caches.nemesis.overwrite(caches.clusterIn(region), key, valueAt(now()));
     }),
   ),
   person(1, 'the DNS record is deleted', ({ people }) => people.deleteRecord()),
@@ -180,7 +180,7 @@ export const outages: readonly Act[] = [
 
 /** The short-term acts for a datastore. */
 export const acts: readonly Act[] = [
-  ...promotionsDiffer,
+  ...promotionVariants,
   ...outages,
   fault(2, 'the datastore is shown as modifying', ({ elasticache: { behaviour } }) => {
     behaviour.shownStatus = 'modifying';
@@ -191,7 +191,7 @@ export const acts: readonly Act[] = [
   fault(1, 'an old primary is demoted after eight minutes', ({ elasticache: { delays } }) => {
     delays.resync = 8 * 60_000;
     return () => {
-      delays.resync = usualDelays.resync;
+      delays.resync = defaultCacheDelays.resync;
     };
   }),
   person(1, 'people fail over to @, whatever it loses', (stage, region) =>

@@ -1,15 +1,15 @@
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
-import type { Gdf, Ran } from '../stage/actors/gdf.ts';
+import type { Gdf, GdfOutput } from '../stage/actors/gdf.ts';
 import type { Stage, StageExecution } from '../stage/stage.ts';
 import type { CtrlC } from './ctrl-c.ts';
 import { isToRestore, type Reader } from './reader.ts';
 import { offersToGdf, restorableIn } from './readings/offers.ts';
 import { isQuietAlarm, listedIn } from './readings/pages.ts';
-import { told } from './readings/reading.ts';
+import { wrapOutput } from './readings/reading.ts';
 import { hasPlannedRow, restoresIn } from './readings/words.ts';
 import type { Recording } from './record.ts';
-import { shareOf } from './share.ts';
-import { lookEveryMs, MINUTE_MS, type SeenPage, type Story, type Task } from './story.ts';
+import { extractShare } from './share.ts';
+import { MINUTE_MS, type SeenPage, type Story, snapshotEveryMs, type Task } from './story.ts';
 
 const INTERRUPTED = 130;
 
@@ -19,7 +19,7 @@ export class AllCaches {
   readonly #gdf: Gdf;
   readonly #stories: readonly Story[];
   /** The restores in progress, by the time of the page that offered them. */
-  readonly #following = new Map<number, Promise<Ran>>();
+  readonly #following = new Map<number, Promise<GdfOutput>>();
   #ctrlC: CtrlC | undefined;
 
   constructor(stage: Stage, gdf: Gdf, recordings: readonly Recording[]) {
@@ -42,7 +42,7 @@ export class AllCaches {
     const at = now();
     const ran = await this.#gdf.run(line);
     for (const { name, commands } of this.#stories)
-      commands.push({ ...shareOf(ran, { name, config, endedAt: now() }), line, at });
+      commands.push({ ...extractShare(ran, { name, config, endedAt: now() }), line, at });
   }
 
   /**
@@ -50,7 +50,7 @@ export class AllCaches {
    * instructed.
    */
   async run(line: string): Promise<void> {
-    const cutover = restoresIn(told(await this.#restore(line))).find((each) => each.includes('--existing'));
+    const cutover = restoresIn(wrapOutput(await this.#restore(line))).find((each) => each.includes('--existing'));
     if (!cutover || !line.includes('--fresh')) return;
     await this.#stage.advance(6 * MINUTE_MS);
     await this.#restore(cutover);
@@ -70,7 +70,7 @@ export class AllCaches {
       if (!listedIn(page)) return own.follow(page, onCall);
       if (onCall === 'declines' || (onCall === 'follows' && !isDown(story))) return false;
       if ((await this.#follow(page))?.status === INTERRUPTED) return true;
-      await this.#stage.advance(2 * lookEveryMs);
+      await this.#stage.advance(2 * snapshotEveryMs);
       // For a cache that is still down, the operator looks up its individual page, unless a later page has superseded
       // it.
       const last = story.pages.findLast((each) => !listedIn(each) && offersToGdf(each).length > 0);
@@ -85,11 +85,11 @@ export class AllCaches {
       const [{ line }, at] = [offer, now()];
       const ran = await this.#gdf.run(`${line} --dry-run`);
       for (const { name, tried } of this.#stories.filter(({ name }) => restorableIn(page)?.includes(name)))
-        tried.push({ ...shareOf(ran, { name, config, endedAt: now() }), line, at, offer, page });
+        tried.push({ ...extractShare(ran, { name, config, endedAt: now() }), line, at, offer, page });
     }
   }
 
-  #follow(page: SeenPage): Promise<Ran> | undefined {
+  #follow(page: SeenPage): Promise<GdfOutput> | undefined {
     const line = offersToGdf(page).find(isToRestore)?.line;
     if (line !== undefined && !this.#following.has(page.at)) {
       const what = `somebody does as "${page.subject}" says: ${line}`;
@@ -103,7 +103,7 @@ export class AllCaches {
   }
 
   /** Returns the output of the last attempt. */
-  async #restore(line: string, page?: SeenPage): Promise<Ran> {
+  async #restore(line: string, page?: SeenPage): Promise<GdfOutput> {
     const stage = this.#stage;
     const { isDue, againAfterMs } = { ...this.#ctrlC };
     this.#ctrlC = undefined;
@@ -126,7 +126,7 @@ const isDown = ({ looks }: Story): boolean => looks.at(-1)?.down.includes('the p
 interface Typed {
   readonly line: string;
   readonly page: SeenPage | undefined;
-  readonly answer: Promise<Ran>;
+  readonly answer: Promise<GdfOutput>;
 }
 
 /**
@@ -146,13 +146,13 @@ const keepShare = async (
   if (line.includes('--fresh')) story.tasks.push(task);
   const ran = await answer;
   task.until = stage.now();
-  const share = shareOf(ran, { name, config: stage.config, endedAt: task.until });
+  const share = extractShare(ran, { name, config: stage.config, endedAt: task.until });
   // Any other run was started by someone else.
   const later = hasPlannedRow(share) ? restores().length : earlier;
   const own = () => restores().slice(earlier, later);
-  while (own().some(({ status }) => status === 'RUNNING')) await stage.advance(lookEveryMs);
+  while (own().some(({ status }) => status === 'RUNNING')) await stage.advance(snapshotEveryMs);
   const endedAt = stage.now();
-  await stage.advance(lookEveryMs);
+  await stage.advance(snapshotEveryMs);
   task.isDone = own().length > 0 && story.moves.some((move) => move.at > at);
   const isOffered = page !== undefined && restorableIn(page)?.includes(name);
   story.commands.push({

@@ -1,4 +1,4 @@
-import { type Behaviour, usualBehaviour } from '../../sandbox/aws/services/elasticache/settings.ts';
+import { type Behaviour, defaultCacheBehaviour } from '../../sandbox/aws/services/elasticache/settings.ts';
 import { oneOf } from '../simulation/dice.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Serverless } from './story.ts';
@@ -16,7 +16,7 @@ const times = <Value>(count: number, value: Value): Value[] => Array(count).fill
 /**
  * A restore can succeed in most stories, because only those stories reach a proof and the operations that depend on it.
  */
-export const answersOf = (dice: () => number): Answers => ({
+export const drawAnswers = (dice: () => number): Answers => ({
   serverlessExport: oneOf(
     [...times(4, 'folder' as const), ...times(4, 'several' as const), 'flat', 'bare', 'unexpected'],
     dice,
@@ -27,13 +27,13 @@ export const answersOf = (dice: () => number): Answers => ({
   serverlessFromS3: oneOf([...times(10, 'loads' as const), 'refused', 'create-failed', 'empty', 'first-file'], dice),
 });
 
-export const giveAnswers = ({ services }: SimulatedWorld, answers: Answers = {}): void => {
+export const applyAnswers = ({ services }: SimulatedWorld, answers: Answers = {}): void => {
   Object.assign(services.elasticache.behaviour, answers);
 };
 
 /** Derives what backups and restores can do under these assumptions. */
-export const abilitiesOf = (answers: Answers = {}): Serverless => {
-  const { serverlessExport: layout, serverlessFromS3: loading } = { ...usualBehaviour, ...answers };
+export const deriveAbilities = (answers: Answers = {}): Serverless => {
+  const { serverlessExport: layout, serverlessFromS3: loading } = { ...defaultCacheBehaviour, ...answers };
   const isLoaded = loading === 'loads' || (loading === 'first-file' && layout !== 'several');
   const canExport = layout !== 'unexpected';
   return { canExport, canLoad: canExport && isLoaded, loadsPart: loading === 'first-file' && !isLoaded };

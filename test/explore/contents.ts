@@ -24,7 +24,7 @@ export const fill = ({ caches }: Stage, region: string): void => caches.store(re
 export const corrupt = ({ caches, now }: Stage, region: string): void =>
   caches.nemesis.overwrite(caches.clusterIn(region), 'price', `wrong since ${now()}`);
 
-export const contentsOf = ({ caches, see }: Stage, site: Site): Contents => ({
+export const readClusterContents = ({ caches, see }: Stage, site: Site): Contents => ({
   isWhole: sample.every((key) => see.holds(site, key)),
   corruption: caches.get(site, 'price'),
 });
@@ -33,7 +33,7 @@ export const contentsOf = ({ caches, see }: Stage, site: Site): Contents => ({
 const firstEngine: Engine = { engine: 'valkey', engineVersion: '8.0.1' };
 
 /** Undefined if there is no such cluster. */
-export const engineOf = ({ elasticache }: Stage, cluster: ClusterRef | undefined): Engine | undefined => {
+export const readEngine = ({ elasticache }: Stage, cluster: ClusterRef | undefined): Engine | undefined => {
   const found = cluster && elasticache.cluster(cluster);
   return (
     found && {

@@ -2,16 +2,16 @@ import { expect, test } from '@jest/globals';
 import { allPages } from '../functions/paging/a-page-of-each-kind.ts';
 import { composed, messageOf } from '../support/printed.ts';
 import { cachePlots, provenAndMoved, sparePlots } from './data-plots.ts';
-import { judged } from './explore.ts';
+import { runAndJudge } from './explore.ts';
 import { found } from './found.ts';
 import { foundInCaches } from './found-in-caches.ts';
 import { configIn, type World } from './play.ts';
 import { rarePages } from './rare-pages.ts';
 import { offersIn } from './readings/offers.ts';
-import { blindOn, told } from './readings/reading.ts';
-import { type Sequence, type Step, sequenceOf } from './sequence.ts';
+import { findUnmatchedReadings, wrapOutput } from './readings/reading.ts';
+import { generateSequence, type Sequence, type Step } from './sequence.ts';
 
-const corrected = [
+const regressions = [
   ...found.map(({ shape = 'two', profile, ...story }) => ({ ...story, world: { shape, profile } })),
   ...foundInCaches.map(({ shape, ...story }) => ({ ...story, world: { shape, profile: 'economy' as const } })),
 ];
@@ -84,16 +84,16 @@ const serverless = { shape: 'serverless', profile: 'economy' } as const;
 const unconnected = { shape: 'default', profile: 'economy' } as const;
 const two = { shape: 'two', profile: 'economy' } as const;
 
-const played = new Map<Sequence, ReturnType<typeof judged>>();
+const played = new Map<Sequence, ReturnType<typeof runAndJudge>>();
 
 /** Runs each sequence only once, because the readings test needs the same stories. */
-const judgedOnce = (sequence: Sequence, world: World): ReturnType<typeof judged> => {
-  const result = played.get(sequence) ?? judged(sequence, world);
+const judgedOnce = (sequence: Sequence, world: World): ReturnType<typeof runAndJudge> => {
+  const result = played.get(sequence) ?? runAndJudge(sequence, world);
   played.set(sequence, result);
   return result;
 };
 
-test.each(corrected)('regression: $fault', async ({ sequence, world }) => {
+test.each(regressions)('regression: $fault', async ({ sequence, world }) => {
   expect((await judgedOnce(sequence, world)).findings).toEqual([]);
 });
 
@@ -141,10 +141,10 @@ test('a dead cache is restored with its new engine, and with no more keys than w
 // When run alone, this test simulates all the stories itself.
 test('each reading matches some real product output', async () => {
   const real = [...allPages.map(([, page]) => page), ...rarePages].map((page) =>
-    told({ page: composed(page), text: messageOf(page).body }),
+    wrapOutput({ page: composed(page), text: messageOf(page).body }),
   );
   for (const { sequence, world } of [
-    ...corrected,
+    ...regressions,
     { sequence: stuckRestart, world: two },
     { sequence: unpeered, world: unconnected },
     { sequence: provenFirst, world: serverless },
@@ -154,7 +154,7 @@ test('each reading matches some real product output', async () => {
     for (const { pages, commands, tried } of (await judgedOnce(sequence, world)).stories)
       real.push(...pages, ...commands, ...tried);
   played.clear();
-  expect(blindOn([...real, ...real.flatMap(offersIn)])).toEqual([]);
+  expect(findUnmatchedReadings([...real, ...real.flatMap(offersIn)])).toEqual([]);
 }, 900_000);
 
 test('an operator rolls back as gdf instructs, and the next restore keeps that data', async () => {
@@ -164,7 +164,7 @@ test('an operator rolls back as gdf instructs, and the next restore keeps that d
     lastsMinutes: 11,
     onCall: 'follows',
   } as const;
-  const { findings, stories } = await judged(sequence, { shape: 'cache-both-ways', profile: 'economy' });
+  const { findings, stories } = await runAndJudge(sequence, { shape: 'cache-both-ways', profile: 'economy' });
   expect(findings).toEqual([]);
   expect(stories[0]?.restored).toMatchObject(
     ['us-east-1', 'us-west-2'].map((region) => ({ region, isWhole: true, corruption: undefined })),
@@ -173,7 +173,7 @@ test('an operator rolls back as gdf instructs, and the next restore keeps that d
 
 test('an operator rolls back alongside the active cluster, and moves the clients there and back', async () => {
   const sequence = { automation: 'approve', steps: sparePlots.andBack, lastsMinutes: 6, onCall: 'follows' } as const;
-  const { findings, stories } = await judged(sequence, { shape: 'spares', profile: 'economy' });
+  const { findings, stories } = await runAndJudge(sequence, { shape: 'spares', profile: 'economy' });
   expect(findings).toEqual([]);
   const used = stories[0]?.looks.map(({ cluster, contents }) => `${cluster} ${contents?.corruption ? 'bad' : 'good'}`);
   expect(used?.filter((each, index) => each !== used[index - 1]).slice(-3)).toEqual([
@@ -189,5 +189,5 @@ test.each([
   ['cache-both-ways', 3],
 ] as const)('a random story in the shape %s has no findings', async (shape, seed) => {
   const world = { shape, profile: 'economy' } as const;
-  expect((await judged(sequenceOf(seed, configIn(world)), world)).findings).toEqual([]);
+  expect((await runAndJudge(generateSequence(seed, configIn(world)), world)).findings).toEqual([]);
 });

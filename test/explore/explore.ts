@@ -1,21 +1,21 @@
-import { findingsIn } from './judge.ts';
-import { limitOf } from './limits.ts';
-import { configIn, type Played, play, type World } from './play.ts';
-import { brokenPromises } from './promises.ts';
+import { collectStoryFindings } from './judge.ts';
+import { findLimit } from './limits.ts';
+import { configIn, play, type SequenceRun, type World } from './play.ts';
+import { findGuaranteeViolations } from './promises.ts';
 import { isAlarm } from './readings/pages.ts';
 import type { Quotation } from './readings/reading.ts';
-import { type Sequence, sequenceOf, shrink } from './sequence.ts';
-import { clockOf, type Finding, type Story } from './story.ts';
+import { generateSequence, type Sequence, shrink } from './sequence.ts';
+import { type Finding, formatStoryTime, type Story } from './story.ts';
 
 /** A finding of a seed, with the shortest sequence found that still reproduces the finding. */
-interface Found extends Finding {
+interface ShrunkFinding extends Finding {
   readonly world: World;
   readonly sequence: Sequence;
   /** The timeline, with one line per event. */
   readonly course: readonly string[];
 }
 
-interface Judged {
+interface Judgement {
   readonly findings: readonly Finding[];
   /** The other findings, which a stated limit explains. */
   readonly limited: readonly (Finding & { readonly limit: string })[];
@@ -23,7 +23,7 @@ interface Judged {
 }
 
 /** Runs a sequence and returns its findings. A sequence that cannot be completed is also a finding. */
-export const judged = async (sequence: Sequence, world: World): Promise<Judged> => {
+export const runAndJudge = async (sequence: Sequence, world: World): Promise<Judgement> => {
   try {
     return judge(await play(sequence, world));
   } catch (error) {
@@ -32,13 +32,15 @@ export const judged = async (sequence: Sequence, world: World): Promise<Judged> 
 };
 
 /** Checks each story against the search's rules, and the whole run against the guarantees. */
-export const judge = ({ stories, runRecord }: Played): Judged => {
+export const judge = ({ stories, runRecord }: SequenceRun): Judgement => {
   const all = [
-    ...stories.flatMap((story) => findingsIn(story).map((finding) => ({ finding, limit: limitOf(story, finding) }))),
+    ...stories.flatMap((story) =>
+      collectStoryFindings(story).map((finding) => ({ finding, limit: findLimit(story, finding) })),
+    ),
     // A violation does not belong to a single story, so any story may match a limit.
-    ...brokenPromises(runRecord).map((finding) => ({
+    ...findGuaranteeViolations(runRecord).map((finding) => ({
       finding,
-      limit: stories.map((story) => limitOf(story, finding)).find(Boolean),
+      limit: stories.map((story) => findLimit(story, finding)).find(Boolean),
     })),
   ];
   return {
@@ -49,37 +51,37 @@ export const judge = ({ stories, runRecord }: Played): Judged => {
 };
 
 /** The result of exploring one seed. */
-export interface Explored {
+export interface SeedResult {
   readonly seed: number;
   /** All kinds of finding in the story. */
   readonly kinds: readonly string[];
   /** The documented limits that the story hit. Their findings are not included in the kinds. */
   readonly limits: readonly string[];
   /** One for each kind that is not `known`. */
-  readonly found: readonly Found[];
+  readonly found: readonly ShrunkFinding[];
 }
 
 /** Runs a seed's sequence, and shrinks it for each new kind of finding in at most `shrinks` more runs. */
 export const explore = async (
   seed: number,
   { shrinks, known, ...world }: World & { readonly shrinks: number; readonly known: ReadonlySet<string> },
-): Promise<Explored> => {
-  const whole = sequenceOf(seed, configIn(world));
-  const first = await judged(whole, world);
-  const found: Found[] = [];
+): Promise<SeedResult> => {
+  const whole = generateSequence(seed, configIn(world));
+  const first = await runAndJudge(whole, world);
+  const found: ShrunkFinding[] = [];
   for (const finding of first.findings) {
     const { kind } = finding;
     if (known.has(kind) || found.some((each) => each.kind === kind)) continue;
     let shortest = first;
     const shows = async (sequence: Sequence): Promise<boolean> => {
-      const result = await judged(sequence, world);
+      const result = await runAndJudge(sequence, world);
       if (!result.findings.some((each) => each.kind === kind)) return false;
       shortest = result;
       return true;
     };
     const sequence = await shrink(whole, shows, shrinks);
     const same = shortest.findings.find((each) => each.kind === kind) ?? finding;
-    found.push({ ...same, world, sequence, course: courseOf(shortest.stories) });
+    found.push({ ...same, world, sequence, course: formatTimeline(shortest.stories) });
   }
   const limits = first.limited.map(({ limit }) => limit);
   return { seed, found, limits, kinds: [...new Set(first.findings.map(({ kind }) => kind))] };
@@ -88,7 +90,7 @@ export const explore = async (
 /**
  * Lists events, pages and incidents in chronological order. With `whole`, includes the full text of pages and commands.
  */
-export const courseOf = (stories: readonly Story[], { whole = false } = {}): readonly string[] => {
+export const formatTimeline = (stories: readonly Story[], { whole = false } = {}): readonly string[] => {
   const [first] = stories;
   if (!first) return [];
   const below = (text: Quotation): string => (whole ? `\n${String(text).trim().replace(/^/gm, '      ')}\n` : '');
@@ -106,5 +108,5 @@ export const courseOf = (stories: readonly Story[], { whole = false } = {}): rea
       .map(({ endedAt: at, line, status, result }) => ({ at, what: `  ${line}: exit ${status}${below(result)}` })),
   ]);
   const all = [...first.events, ...lines].toSorted((a, b) => a.at - b.at);
-  return [...new Set(all.map(({ at, what }) => `${clockOf(first, at).padStart(7)} ${what}`))];
+  return [...new Set(all.map(({ at, what }) => `${formatStoryTime(first, at).padStart(7)} ${what}`))];
 };

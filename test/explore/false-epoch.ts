@@ -7,7 +7,7 @@ import { reports } from './readings/pages.ts';
 import { warnsOfStrayWrites } from './readings/statements.ts';
 import type { Story } from './story.ts';
 
-export const isOfKey = reports('PrimaryNotAnnounced');
+export const isAboutKey = reports('PrimaryNotAnnounced');
 
 /**
  * Whether the last manually written epoch disappeared from the key before the given time. Only the clients then
@@ -19,7 +19,7 @@ export const wasFalseEpochLost = ({ events }: Story, before: number): boolean =>
 };
 
 /** A client that keeps the highest epoch of the key until it restarts. */
-interface Remembering {
+interface EpochKeepingClient {
   readonly restartIf: (holds: (epoch: Epoch | undefined) => boolean) => void;
 }
 
@@ -28,9 +28,9 @@ interface Remembering {
  * away from the primary are restarted immediately, and the runbook is followed once all faults have ended. Without a
  * page, the operator acts only on the documented limit.
  */
-export const mendFalseEpoch = (stage: Stage, story: Story, clients: readonly Remembering[]): void => {
+export const repairFalseEpoch = (stage: Stage, story: Story, clients: readonly EpochKeepingClient[]): void => {
   const { regions, see, caches, now } = stage;
-  if (!story.pages.some(isOfKey) && !wasFalseEpochLost(story, story.healedAt)) return;
+  if (!story.pages.some(isAboutKey) && !wasFalseEpochLost(story, story.healedAt)) return;
   const region = highestEpoch(regions.map((each) => see.published(each)?.epoch))?.region;
   if (region === undefined) return;
   for (const each of clients) each.restartIf((epoch) => epoch?.counter === highestCounter && epoch.region !== region);
@@ -41,9 +41,9 @@ export const mendFalseEpoch = (stage: Stage, story: Story, clients: readonly Rem
   const isStray = (each: string): boolean =>
     each !== region &&
     keyIn(each)?.region === each &&
-    story.pages.some((page) => page.region === each && isOfKey(page) && warnsOfStrayWrites(page)) &&
+    story.pages.some((page) => page.region === each && isAboutKey(page) && warnsOfStrayWrites(page)) &&
     story.events.some((event) => isA(event, 'separatedByHand', each));
   const wrong = regions.filter((each) => isFalse(keyIn(each)) || isStray(each));
-  for (const each of wrong.filter(see.takesWrites)) caches.overwriteKey(each, formatEpoch({ counter, region }));
+  for (const each of wrong.filter(see.acceptsWrites)) caches.overwriteKey(each, formatEpoch({ counter, region }));
   if (wrong.length === 0) for (const each of clients) each.restartIf(isFalse);
 };

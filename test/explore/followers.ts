@@ -1,5 +1,5 @@
 import { highestEpoch, parseEpoch, sameEpoch } from '../../functions/shared/epoch.ts';
-import { targetOf } from '../../functions/state/published-parameter.ts';
+import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Stage } from '../stage/stage.ts';
 import { type Follower, MINUTE_MS, type Snapshot } from './story.ts';
@@ -8,23 +8,23 @@ import type { Wires } from './world.ts';
 const RESTART_EVERY_MS = 7 * MINUTE_MS;
 
 /** An epoch and the cluster that it points to. */
-export type Lead = Pick<Follower, 'epoch' | 'cluster'>;
+export type EpochTarget = Pick<Follower, 'epoch' | 'cluster'>;
 
 /** Reads a Region's parameter. A client with the `hosts` option ignores a value with a foreign host. */
-export const leadIn = ({ see }: Stage, region: string): Lead | undefined => {
+export const readParameterTarget = ({ see }: Stage, region: string): EpochTarget | undefined => {
   const parameter = see.published(region);
-  const cluster = parameter && see.clusterAt(targetOf(parameter));
+  const cluster = parameter && see.clusterAt(getTargetHost(parameter));
   return cluster && cluster.region === parameter.epoch.region ? { epoch: parameter.epoch, cluster } : undefined;
 };
 
 /** Returns the first entry with the highest epoch. */
-export const highestLead = (leads: readonly (Lead | undefined)[]): Lead => {
+export const findHighestTarget = (leads: readonly (EpochTarget | undefined)[]): EpochTarget => {
   const epoch = highestEpoch(leads.map((lead) => lead?.epoch));
   return { epoch, cluster: leads.find((lead) => lead?.epoch && sameEpoch(lead.epoch, epoch))?.cluster };
 };
 
 /** Returns a cache's home Region if it has no network path to the other Region. */
-export const confinementOf = ({ config, datastore }: Pick<Stage, 'config' | 'datastore'>): string | undefined => {
+export const findIsolatedHome = ({ config, datastore }: Pick<Stage, 'config' | 'datastore'>): string | undefined => {
   const cache = config.backups?.[datastore];
   return cache && !cache.network[cache.home]?.reachesOthers ? cache.home : undefined;
 };
@@ -57,21 +57,21 @@ export class Applications {
     const { see, regions, caches, flag, now } = this.#stage;
     const isRestart = now() - this.#restartedAt >= RESTART_EVERY_MS;
     if (isRestart) this.#restartedAt = now();
-    const keyIn = (region: string): Lead => {
+    const keyIn = (region: string): EpochTarget => {
       const epoch = parseEpoch(see.announced(region) ?? '');
       return { epoch, cluster: epoch && caches.clusterIn(epoch.region) };
     };
     const shown = {
       key: regions.filter((to) => this.#reaches(to, 'clients')).map(keyIn),
-      parameter: regions.filter((to) => this.#reaches(to, 'api')).map((to) => leadIn(this.#stage, to)),
+      parameter: regions.filter((to) => this.#reaches(to, 'api')).map((to) => readParameterTarget(this.#stage, to)),
     };
     this.#followers = this.#followers.map((each) => ({
       ...each,
-      ...highestLead([each.restarts && isRestart ? undefined : each, ...shown[each.of]]),
+      ...findHighestTarget([each.restarts && isRestart ? undefined : each, ...shown[each.of]]),
     }));
     // A failed Region does not reset connections, so a connection survives the outage.
     const to = this.#connectedTo;
-    if (to && this.hasPathTo(to.region) && (!this.#reaches(to.region, 'clients') || see.takesWrites(to))) return;
+    if (to && this.hasPathTo(to.region) && (!this.#reaches(to.region, 'clients') || see.acceptsWrites(to))) return;
     this.#connectedTo = see.clusterAt(flag.leadsTo()) ?? this.byParameters;
   }
 
@@ -89,7 +89,7 @@ export class Applications {
 
   /** Without a path between the VPCs, a member Region's applications can use only a local cluster. */
   hasPathTo(region: string): boolean {
-    return !confinementOf(this.#stage) || region === this.region || !this.#stage.regions.includes(this.region);
+    return !findIsolatedHome(this.#stage) || region === this.region || !this.#stage.regions.includes(this.region);
   }
 
   /** The clusters that would take a write of one of these applications now. */
@@ -109,7 +109,8 @@ export class Applications {
   /** Whether this Region can read the writer's own publication: its parameter, or the DNS record. */
   couldKnow(writer: ClusterRef): boolean {
     const { see } = this.#stage;
-    if (see.isDark(this.region) || leadIn(this.#stage, writer.region)?.cluster !== writer) return false;
+    if (see.isUnreachable(this.region) || readParameterTarget(this.#stage, writer.region)?.cluster !== writer)
+      return false;
     return this.#reaches(writer.region, 'api') || see.record() === see.host(writer);
   }
 
@@ -122,11 +123,11 @@ export class Applications {
     if (others.length === 0 || !see.serves(writer) || !this.couldKnow(writer)) return [];
     // During a network partition, a Region cannot verify an endpoint for its parameter, or write the key in a
     // secondary.
-    const canBeTold = {
+    const canReadUpdate = {
       parameter: this.#reaches(writer.region, 'api'),
       key: this.#reaches(writer.region, 'clients') || see.serves(this.region),
     };
-    return others.filter(({ of }) => canBeTold[of]);
+    return others.filter(({ of }) => canReadUpdate[of]);
   }
 
   #reaches(to: string, path: 'api' | 'clients'): boolean {

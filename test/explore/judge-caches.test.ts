@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { unprovenLine } from '../../functions/backups/checks/proof.ts';
 import type { Page } from '../../functions/contract/page.ts';
-import { east, event, incident, page, ran, stated, story, type Told, until, west } from './a-story.ts';
-import { abilitiesOf } from './answers.ts';
+import { east, event, incident, page, ran, type StoryOverrides, stated, story, until, west } from './a-story.ts';
+import { deriveAbilities } from './answers.ts';
 import { actsByCode } from './events.ts';
-import { findingsIn } from './judge.ts';
+import { collectStoryFindings } from './judge.ts';
 import { offerOf } from './readings/offers.ts';
 import { MINUTE_MS as minute, type Story } from './story.ts';
 
@@ -15,41 +15,41 @@ const [corrupt, emptied] = [
 ];
 const hasData = until(30, { contents: whole });
 const moves = (at: number, lostSince?: number) => [{ at: at * minute, keys: { from: 300, to: 300 }, lostSince }];
-const moved = (line: string, lostSince?: number): Told => ({
+const moved = (line: string, lostSince?: number): StoryOverrides => ({
   moves: moves(10.5, lostSince),
   commands: [ran(10, line)],
 });
 
 const restore = ran(20, 'gdf restore', { result: `arn:aws:states:${west}:` });
-const restoring = (contents: typeof whole | typeof corrupt): Told => ({
+const restoring = (contents: typeof whole | typeof corrupt): StoryOverrides => ({
   restored: [{ at: 20.5 * minute, region: west, id: 'two', ...contents }],
   commands: [restore],
 });
-const rollback: Told = {
+const rollback: StoryOverrides = {
   tasks: [{ line: 'gdf restore --backup b', at: 5 * minute, until: 12 * minute, isDone: true }],
 };
 
-const inTwoCommands: Told = {
+const inTwoCommands: StoryOverrides = {
   ...restoring(corrupt),
   commands: [ran(2, 'gdf restore --backup b', { status: 1 }), restore],
   tasks: [{ line: 'gdf restore --existing', at: 10 * minute, until: 11 * minute, isDone: true }],
 };
 
-const saying = (message: string): Told => ({ pages: [page(9, 'began', { facts: [message] })] });
+const saying = (message: string): StoryOverrides => ({ pages: [page(9, 'began', { facts: [message] })] });
 const deletion = `aws elasticache delete-replication-group --region ${east} --replication-group-id one`;
 const withSnapshot = `${deletion} --final-snapshot-identifier last`;
 const inUse = until(30, { cluster: 'one' });
 const advice = `gdf restore catalog --region ${west}`;
 const restoreAll = `gdf restore --all --region ${west}`;
 /** The output has a row for the cache and offers a command. */
-const inTable = (line: string, cell: string, offer = line): Told => {
+const inTable = (line: string, cell: string, offer = line): StoryOverrides => {
   const command = ran(9, line, { result: `sessions  ${cell}\n  ${offer}` });
   return { commands: [{ ...command, shared: command }] };
 };
 const cutOff = until(30, { contents: whole, isPartitioned: true });
-const recordPaged: Told = { down: 'DNS', alerts: incident(0, 21, { key: 'RecordNotChanged' }) };
+const recordPaged: StoryOverrides = { down: 'DNS', alerts: incident(0, 21, { key: 'RecordNotChanged' }) };
 const stopped = ran(9, advice, { status: 1, says: stated('SeenByGdf') });
-const heldByGdf: Told = {
+const heldByGdf: StoryOverrides = {
   tried: [{ ...stopped, page: page(9, 'began'), offer: offerOf({ why: 'To restore', command: '' }) }],
 };
 const dataLost = page(9, 'emptied');
@@ -58,44 +58,48 @@ const confined = { confinedTo: east };
 const away = until(30, { writer: west, isOutOfReach: true, taking: [west], byDns: [] });
 const warned = stated('NeedsPath');
 const served = { clients: { state: 'served', detail: 'a test write passed' } } as const;
-const allWell: Told = {
+const allWell: StoryOverrides = {
   down: 'the parameters',
   alerts: incident(5, 21, { says: { kind: 'began' } }),
   commands: [ran(12, 'gdf status')],
 };
-const promised: Told = { ...allWell, commands: [], pages: [page(12.05, 'restored', served)] };
-const twoIncidents: Told = { down: 'the parameters', alerts: [...incident(6, 10), ...incident(13, 21)] };
-const pagedAt = (at: number): Told => ({ pages: [page(at, 'restored', stated('DataFrom', minute))] });
-const darkAt = (at: number): Told => ({ events: [{ ...event(at, '@ is dark'), region: west, until: 10 * minute }] });
-const seenLate: Told = {
+const promised: StoryOverrides = { ...allWell, commands: [], pages: [page(12.05, 'restored', served)] };
+const twoIncidents: StoryOverrides = { down: 'the parameters', alerts: [...incident(6, 10), ...incident(13, 21)] };
+const pagedAt = (at: number): StoryOverrides => ({ pages: [page(at, 'restored', stated('DataFrom', minute))] });
+const darkAt = (at: number): StoryOverrides => ({
+  events: [{ ...event(at, '@ is dark'), region: west, until: 10 * minute }],
+});
+const seenLate: StoryOverrides = {
   lost: [{ at: 2 * minute, from: east, by: east, cluster: 'one', tag: 'one', movedAt: 10 * minute }],
 };
-const failsAt = (at: number): Told => ({ events: [event(at, 'the cache of @ hangs')] });
-const serverless = (more: Partial<Story['serverless']> = {}): Told => ({
-  serverless: { ...abilitiesOf(), ...more },
+const failsAt = (at: number): StoryOverrides => ({ events: [event(at, 'the cache of @ hangs')] });
+const serverless = (more: Partial<Story['serverless']> = {}): StoryOverrides => ({
+  serverless: { ...deriveAbilities(), ...more },
 });
 const unproven = serverless();
 const proven = serverless({ testedAt: minute, provenAt: 2 * minute });
 const original = { looks: story({}).looks.map((look) => ({ ...look, cluster: look.at < 5 * minute ? 'one' : 'two' })) };
 const deleting = (id: string) => saying(`aws elasticache delete-serverless-cache --serverless-cache-name ${id}`);
-const ready = (result = ''): Told => ({ commands: [ran(9, 'gdf ready catalog', { result })] });
+const ready = (result = ''): StoryOverrides => ({ commands: [ran(9, 'gdf ready catalog', { result })] });
 const isEmpty = until(30, { contents: emptied });
-const after = (act: string): Told => ({ events: [event(7, act)] });
+const after = (act: string): StoryOverrides => ({ events: [event(7, act)] });
 const flushed = after('the application flushes the cache of @');
 const restarted = after('the cache of @ restarts empty');
-const loss = (more: Partial<Page>): Told => ({ pages: [page(9, 'emptied', more)] });
+const loss = (more: Partial<Page>): StoryOverrides => ({ pages: [page(9, 'emptied', more)] });
 const causeOpen = loss(stated('CauseOpen'));
-const restoredAt = (at: number): Told => ({ restored: [{ at: at * minute, region: west, id: 'two', ...whole }] });
-const hangs: Told = { events: [event(7, 'the cache of @ hangs', west)] };
-const badRestore: Told = { pages: [page(9, 'failed', { facts: ['RestoreFailed: two has 0 keys'] })] };
+const restoredAt = (at: number): StoryOverrides => ({
+  restored: [{ at: at * minute, region: west, id: 'two', ...whole }],
+});
+const hangs: StoryOverrides = { events: [event(7, 'the cache of @ hangs', west)] };
+const badRestore: StoryOverrides = { pages: [page(9, 'failed', { facts: ['RestoreFailed: two has 0 keys'] })] };
 
-const wasEmptied: Told = {
+const wasEmptied: StoryOverrides = {
   ...restoring(whole),
   restored: [{ at: minute, region: east, id: 'one', ...emptied, isEmpty: true }, ...(restoring(whole).restored ?? [])],
 };
 const valkey = (engineVersion: string) => ({ runs: { engine: 'valkey', engineVersion } });
 
-test.each<[kind: string, what: string, ...told: Told[]]>([
+test.each<[kind: string, what: string, ...told: StoryOverrides[]]>([
   ['a restore brings back the keys from before an empty one', 'clients had it', wasEmptied, inUse],
   ['nothing', 'the empty cluster never had clients', wasEmptied],
   [
@@ -295,6 +299,6 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   ['not that of a move', 'that page was of an earlier move', seenLate, pagedAt(7), darkAt(7.01), { moves: moves(7) }],
   ['nobody, for clients of DNS', 'an outage outlasts a rollback', { down: 'DNS' }, rollback],
 ])('for a cache, the judge reports %s if %s', (kind, _, ...told) => {
-  const findings = findingsIn(story(Object.assign({ isCache: true }, ...told)));
+  const findings = collectStoryFindings(story(Object.assign({ isCache: true }, ...told)));
   expect(findings.map((each) => each.kind.replace(/^.*?: /, ''))).toEqual(kind === 'nothing' ? [] : [kind]);
 });

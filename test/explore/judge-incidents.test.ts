@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { event, fault, incident, story, type Told, until, west } from './a-story.ts';
+import { event, fault, incident, type StoryOverrides, story, until, west } from './a-story.ts';
 import { incidentIsOpen } from './rules/incident-is-open.ts';
 import { MINUTE_MS as minute, type SeenAlert } from './story.ts';
 
@@ -9,14 +9,14 @@ const grouped = (from: number, to: number, caches = ['carts', 'sessions']) =>
 const deadMansSwitch = (from: number, to: number) => incident(from, to, { key: 'failover-checks-stopped' });
 const ofReturn = incident(9, undefined, { says: { kind: 'ledTo', caches: ['carts', 'sessions'] } });
 
-const failing = (service: string, to: number): Told => ({
+const failing = (service: string, to: number): StoryOverrides => ({
   events: [fault, { ...event(0, `${service} of @ fails`, west), hinders: true, until: to * minute }],
 });
 const withoutJournal = failing('DynamoDB', 30);
 
 const [none, tooEarly] = ['none opens', 'it is resolved while the cache is down'];
 
-test.each<[kind: string, when: string, alerts: SeenAlert[], more: Told]>([
+test.each<[kind: string, when: string, alerts: SeenAlert[], more: StoryOverrides]>([
   ['nothing', 'its own incident lasts', own(9, 26), {}],
   ['nothing', 'a grouped incident lists it', grouped(9, 26), {}],
   ['nothing', 'a second grouped incident takes over', [...grouped(9, 15), ...grouped(15, 26)], {}],

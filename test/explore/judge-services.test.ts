@@ -1,17 +1,17 @@
 import { expect, test } from '@jest/globals';
-import { stating } from '../../functions/contract/advice.ts';
+import { withStatement } from '../../functions/contract/advice.ts';
 import { noTasks } from '../../functions/restart/service-state.ts';
-import { difference, east, event, incident, page, ran, stated, story, type Told, west } from './a-story.ts';
-import { idleIsTold } from './rules/idle-is-told.ts';
-import { pathIsTold } from './rules/path-is-told.ts';
+import { difference, east, event, incident, page, ran, type StoryOverrides, stated, story, west } from './a-story.ts';
+import { idleIsReported } from './rules/idle-is-reported.ts';
+import { missingPathIsReported } from './rules/missing-path-is-reported.ts';
 import { servicesFollow } from './rules/services-follow.ts';
-import type { ServiceLook } from './services.ts';
+import type { ServiceSnapshot } from './services.ts';
 import { MINUTE_MS as minute } from './story.ts';
 
 const following = { hosts: ['new'], published: 'new', newest: 'new', rollout: 'ended' } as const;
 
 /** Overrides the service in us-west-2 from minute 5 to the given minute. */
-const until = (to: number, change: Partial<ServiceLook>): Told => ({
+const until = (to: number, change: Partial<ServiceSnapshot>): StoryOverrides => ({
   looks: story({}).looks.map((look) => ({
     ...look,
     services: [
@@ -29,11 +29,11 @@ const statusAt = (at: number, detail = 'since then') => [
   ran(at, 'gdf status', { result: `  production/web  ${west}  follows  ${detail}` }),
 ];
 const status = statusAt(10);
-const woken = (from: number, to: number): Told => ({
+const woken = (from: number, to: number): StoryOverrides => ({
   serviceAlerts: incident(from, to).map((alert) => ({ ...alert, subject: '', text: '' })),
 });
 
-test.each<[string, Told, string[]]>([
+test.each<[string, StoryOverrides, string[]]>([
   ['a rollout takes ten minutes', { ...until(15, rolling), pages: follows(16, 'new') }, []],
   ['it stalls in silence', until(28, rolling), ['nobody is woken while the rollout is running']],
   ['it is rolled back in silence', rolledBack, ['nobody is woken after the rollout has failed']],
@@ -68,16 +68,18 @@ test.each<[string, Told, string[]]>([
 });
 
 /** The Region published another host in the first minute. */
-const moved = ({ looks = [] }: Told): Told => ({
+const moved = ({ looks = [] }: StoryOverrides): StoryOverrides => ({
   looks: looks.map((look) =>
     look.at < minute ? { ...look, services: [{ ...following, region: west, hosts: ['old'], published: 'old' }] } : look,
   ),
 });
 const reverted = moved(until(15, { hosts: ['old'], fixed: 'old' }));
-const blindUntil = (to: number): Told => ({ events: [{ ...event(0, 'ECS of @ fails', west), until: to * minute }] });
+const blindUntil = (to: number): StoryOverrides => ({
+  events: [{ ...event(0, 'ECS of @ fails', west), until: to * minute }],
+});
 const [asleep, untrue] = ['nobody is woken after a revert', 'gdf says "follows", and an old task runs'];
 
-test.each<[string, Told, string[]]>([
+test.each<[string, StoryOverrides, string[]]>([
   ['wakes nobody', reverted, [asleep]],
   ['wakes people after four minutes', { ...reverted, ...woken(9, 16) }, [asleep]],
   ['wakes people after two minutes', { ...reverted, ...woken(7, 16) }, []],
@@ -98,10 +100,10 @@ test.each<[string, Told, string[]]>([
 
 const idle = until(15, { hosts: [], isIdle: true });
 const followsAnd = (code: 'NoTasks' | 'NeedsPath') => [
-  page(10, 'over', { ...stated('ServicesFollow', 'new:6379'), todo: stating(code, '') }),
+  page(10, 'over', { ...stated('ServicesFollow', 'new:6379'), todo: withStatement(code, '') }),
 ];
 
-test.each<[string, Told, string[]]>([
+test.each<[string, StoryOverrides, string[]]>([
   ['a page omits that', { ...idle, pages: follows(10, 'new') }, ['a page says "follows", and no task runs']],
   ['gdf omits that', { ...idle, commands: status }, ['gdf says "follows", and no task runs']],
   ['both say so', { ...idle, pages: followsAnd('NoTasks'), commands: statusAt(10, noTasks) }, []],
@@ -122,17 +124,19 @@ test.each<[string, Told, string[]]>([
     ['gdf says "no tasks", and it has some'],
   ],
 ])('a service has no tasks: %s', (_, told, kinds) => {
-  expect(idleIsTold(story(told)).map(({ kind }) => kind)).toEqual(kinds);
+  expect(idleIsReported(story(told)).map(({ kind }) => kind)).toEqual(kinds);
 });
 
 const apart = until(15, { lacksPath: true });
 
-test.each<[string, Told, boolean]>([
+test.each<[string, StoryOverrides, boolean]>([
   ['follows, and no path is named', { ...apart, pages: follows(10, 'new') }, false],
   ['is stuck, and no path is named', { ...apart, pages: [difference(10, 'RestartStuck')] }, false],
   ['follows, if it has a path', { ...apart, pages: followsAnd('NeedsPath') }, true],
   ['is stuck for lack of a path', { ...apart, pages: [difference(10, 'RestartStuck', stated('NeedsPath'))] }, true],
   ['is stuck alongside the active cluster', { ...apart, pages: [difference(20, 'RestartStuck')] }, true],
 ])('without reachesOthers, a page says that a service %s', (_, told, isRight) => {
-  expect(pathIsTold(story(told)).map(({ kind }) => kind)).toEqual(isRight ? [] : ['not in the page of a restart']);
+  expect(missingPathIsReported(story(told)).map(({ kind }) => kind)).toEqual(
+    isRight ? [] : ['not in the page of a restart'],
+  );
 });

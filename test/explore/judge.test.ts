@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { wordsOf } from '../../functions/advice/words.ts';
-import { type Advice, aws, stating } from '../../functions/contract/advice.ts';
+import { describeStep } from '../../functions/advice/step-text.ts';
+import { type Advice, aws, withStatement } from '../../functions/contract/advice.ts';
 import type { Terms } from '../../functions/contract/message.ts';
 import { nothingToDo } from '../../functions/paging/lead/lead.ts';
-import { arrivedLines, tellOwners } from '../../functions/paging/pages/lines.ts';
+import { notifyDataOwners, recoveryPointLines } from '../../functions/paging/pages/lines.ts';
 import type { ProblemName } from '../../functions/problems/problem.ts';
 import {
   difference,
@@ -13,18 +13,18 @@ import {
   incident,
   page,
   ran,
+  type StoryOverrides,
   stated,
   story,
-  type Told,
   until,
   west,
 } from './a-story.ts';
-import { findingsIn } from './judge.ts';
+import { collectStoryFindings } from './judge.ts';
 import { offerOf } from './readings/offers.ts';
 import { MINUTE_MS as minute, type SeenPage } from './story.ts';
 
 const all = 'the parameters';
-const outage: Told = { down: all, alerts: incident(7, 21) };
+const outage: StoryOverrides = { down: all, alerts: incident(7, 21) };
 const lossAtFive = { ...fault, at: 5 * minute };
 const ofOutage = { outage: '1970-01-01T00:05:00Z' };
 const served = { state: 'served', detail: '' } as const;
@@ -44,11 +44,11 @@ const held = (terms: Terms = {}) => ({
   offer: offerOf({ why: 'To move', command: '', ...terms }),
 });
 
-const forOutage = { ...held(), page: page(7, 'held', { todo: wordsOf({ code: 'AskClients' }) }) };
+const forOutage = { ...held(), page: page(7, 'held', { todo: describeStep({ code: 'AskClients' }) }) };
 const refused = (region: string) => ({ ...held({ condition: 'if', successor: region }), status: 2 });
 
 /** gdf rejects the acknowledgement of a failover to us-west-2 while a manual run is in progress in a Region. */
-const acknowledgedBeside = (region: string): Told => {
+const acknowledgedBeside = (region: string): StoryOverrides => {
   const arn = `arn:aws:states:${region}:111122223333:execution:failover:theirs`;
   const { truth, ...rest } = page(7, 'failedOver');
   const offered = { ...rest, region: west, truth: { ...truth, running: [arn] } };
@@ -59,7 +59,7 @@ const astray = [{ of: 'key', region: west, restarts: false, epoch: { counter: 9,
 const paused = event(0, 'people pause automation');
 
 /** The primary moves in minute 10. us-east-1 accepted writes in these minutes, and they are lost. */
-const lost = (...minutes: number[]): Told => ({
+const lost = (...minutes: number[]): StoryOverrides => ({
   lost: minutes.map((at) => ({
     at: at * minute,
     from: east,
@@ -69,10 +69,10 @@ const lost = (...minutes: number[]): Told => ({
     movedAt: 10 * minute,
   })),
 });
-const admits = (more: readonly Advice[], at = 11): Told => ({
-  pages: [page(at, 'switchedOver', { facts: [tellOwners, ...more] })],
+const admits = (more: readonly Advice[], at = 11): StoryOverrides => ({
+  pages: [page(at, 'switchedOver', { facts: [notifyDataOwners, ...more] })],
 });
-const untold: Told = {
+const untold: StoryOverrides = {
   promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
   pages: [page(9, 'over', ofOutage)],
 };
@@ -82,7 +82,7 @@ const [ofMove, ofReplaced] = ['loss is told: not that of a move', 'loss is told:
 /**
  * us-west-2 is the primary until minute 8, when that promotion is reverted. A later page finds that its keys are gone.
  */
-const keysGone = (emptiedAt: Record<string, number>): Told => ({
+const keysGone = (emptiedAt: Record<string, number>): StoryOverrides => ({
   emptiedAt,
   looks: story({}).looks.map((look) =>
     look.at < 8 * minute
@@ -95,7 +95,7 @@ const keysGone = (emptiedAt: Record<string, number>): Told => ({
 const heldLate = {
   pages: [{ ...page(5, 'failedOver'), region: east }, page(9, 'held')],
 };
-const servedBeside = (problem: ProblemName): Told => ({
+const servedBeside = (problem: ProblemName): StoryOverrides => ({
   ...until(30, { writer: west }),
   pages: [difference(9, problem, { clients: served }), page(10, 'over')],
 });
@@ -104,7 +104,7 @@ const servedBeside = (problem: ProblemName): Told => ({
  * After a promotion, a Region pages that it cannot copy the parameter. Clients that read the us-east-1 parameter fail
  * later.
  */
-const unconfirmedIn = (region: string): Told => ({
+const unconfirmedIn = (region: string): StoryOverrides => ({
   down: `the parameter in ${east}`,
   promotions: [{ at: 0, to: west, until: 0 }],
   pages: [page(0, 'failedOver')],
@@ -115,7 +115,7 @@ const unconfirmedIn = (region: string): Told => ({
   })),
 });
 
-test.each<[kind: string, what: string, told: Told]>([
+test.each<[kind: string, what: string, told: StoryOverrides]>([
   ['nothing', 'a parameter that does not follow was paged before its clients fail', unconfirmedIn(east)],
   ['woken: only an older incident, for clients of one parameter', 'that was another parameter', unconfirmedIn(west)],
   ['nothing', 'clients are served all the time', {}],
@@ -160,10 +160,10 @@ test.each<[kind: string, what: string, told: Told]>([
     { ...lost(9), events: [event(9.5, '@ is promoted in the console', west)] },
   ],
   [ofMove, 'no page speaks of a loss', lost(9)],
-  [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits([stating('LossOpen', '')], 2) }],
+  [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits([withStatement('LossOpen', '')], 2) }],
   [ofMove, 'a page gives no size for a long loss', { ...lost(2, 9), ...admits([]) }],
-  [ofMove, 'a page calls a lost write safe', { ...lost(8, 9), ...admits(arrivedLines(west, 8.5 * minute)) }],
-  ['nothing', 'a page says since when', { ...lost(2, 9), ...admits(arrivedLines(west, 1.5 * minute)) }],
+  [ofMove, 'a page calls a lost write safe', { ...lost(8, 9), ...admits(recoveryPointLines(west, 8.5 * minute)) }],
+  ['nothing', 'a page says since when', { ...lost(2, 9), ...admits(recoveryPointLines(west, 1.5 * minute)) }],
   ['nothing', 'a replaced primary takes writes briefly', lost(11, 13)],
   [ofReplaced, 'it goes on beside an unrelated incident', { ...lost(11, 19), alerts: incident(12, 21) }],
   [
@@ -315,7 +315,7 @@ test.each<[kind: string, what: string, told: Told]>([
     { deployment: 'staging', pages: [page(9, 'over', { todo: 'Run gdf --deployment staging status.' })] },
   ],
 ])('the judge reports %s if %s', (kind, _, told) => {
-  expect([...new Set(findingsIn(story(told)).map((finding) => finding.kind))]).toEqual(
+  expect([...new Set(collectStoryFindings(story(told)).map((finding) => finding.kind))]).toEqual(
     kind === 'nothing' ? [] : [kind],
   );
 });
@@ -327,6 +327,6 @@ test.each<[isReported: boolean, what: string, emptiedAt: Record<string, number>]
   [false, 'the primary of the recovery point has restarted empty', { two: 11 * minute }],
   [false, 'a later primary has restarted empty', { one: 11 * minute }],
 ])('missing keys count against a recovery point: %s, if %s', (isReported, _, emptiedAt) => {
-  const kinds = findingsIn(story(keysGone(emptiedAt))).map(({ kind }) => kind);
+  const kinds = collectStoryFindings(story(keysGone(emptiedAt))).map(({ kind }) => kind);
   expect(kinds.includes('true: "is here", and it is gone')).toBe(isReported);
 });

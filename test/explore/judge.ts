@@ -1,40 +1,40 @@
 import { isA } from './events.ts';
-import { isLasting, resolved } from './pager.ts';
+import { findFalseStatements } from './false-statements.ts';
+import { outlastsStory, resolved } from './pager.ts';
 import {
   anyOf,
   executionIn,
   firstWordOf,
   isAlarm,
+  isApprovalPage,
   isDifference,
   isGood,
   isHelp,
-  isQuestion,
   topicOf,
 } from './readings/pages.ts';
 import { followedIn, isRestartStuck } from './readings/services.ts';
 import { adviceIsSafe } from './rules/advice-is-safe.ts';
 import { adviceWorks } from './rules/advice-works.ts';
-import { asked } from './rules/asked.ts';
+import { survivorActs } from './rules/asked.ts';
 import { cacheComesBack } from './rules/cache-comes-back.ts';
 import { clientsFollow } from './rules/clients-follow.ts';
 import { copyHasNoClients } from './rules/copy-has-no-clients.ts';
 import { dataIsKept } from './rules/data-is-kept.ts';
-import { idleIsTold } from './rules/idle-is-told.ts';
+import { idleIsReported } from './rules/idle-is-reported.ts';
 import { incidentIsOpen } from './rules/incident-is-open.ts';
-import { leftAsleep } from './rules/left-asleep.ts';
-import { lossIsTold } from './rules/loss-is-told.ts';
-import { pathIsTold } from './rules/path-is-told.ts';
+import { incidentIsTimely } from './rules/incident-is-timely.ts';
+import { lossIsReported } from './rules/loss-is-reported.ts';
+import { missingPathIsReported } from './rules/missing-path-is-reported.ts';
+import { noFalseIncidents } from './rules/no-false-incidents.ts';
 import { proofComesFirst } from './rules/proof-comes-first.ts';
 import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { servicesFollow } from './rules/services-follow.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { staysInDeployment } from './rules/stays-in-deployment.ts';
-import { woken } from './rules/woken.ts';
-import { clockOf, type Finding, isForgotten, MINUTE_MS, type SeenPage, type Story } from './story.ts';
-import { untruths } from './untruths.ts';
+import { type Finding, formatStoryTime, isForgotten, MINUTE_MS, type SeenPage, type Story } from './story.ts';
 
 /** Returns all findings for a run, based on the true state rather than on what our functions observed. */
-export const findingsIn = (story: Story): readonly Finding[] =>
+export const collectStoryFindings = (story: Story): readonly Finding[] =>
   rules.flatMap(([promise, judge]) =>
     judge(story).map(({ kind, text, ...time }) => ({
       ...time,
@@ -47,7 +47,7 @@ export const findingsIn = (story: Story): readonly Finding[] =>
 const served = (story: Story): readonly Finding[] =>
   story.problems.length === 0
     ? []
-    : [{ kind: `not after ${wordOf(lastWord(story)) ?? 'silence'}`, text: story.problems.join('; ') }];
+    : [{ kind: `not after ${wordOf(findLastPage(story)) ?? 'silence'}`, text: story.problems.join('; ') }];
 
 /**
  * In a run without faults, no operator action stops writes for more than three minutes. This excludes time spent in
@@ -63,7 +63,7 @@ const harmless = (story: Story): readonly Finding[] => {
   const offAt = story.events.find((event) => isA(event, 'switchedOff') && !event.isInVain)?.at ?? story.healedAt;
   const outageDays = story.commands.filter(({ line }) => line.includes('--outage'));
   return story.regions.flatMap((region) => {
-    const gaps = gapsOf(story, region)
+    const gaps = findWriteGaps(story, region)
       .filter(([from]) => !outageDays.some(({ at, endedAt }) => at <= from && from < endedAt))
       .flatMap((gap) => splitAtPromotions(story, gap))
       .map(([from, to]) => {
@@ -74,7 +74,7 @@ const harmless = (story: Story): readonly Finding[] => {
       .filter(({ ms }) => ms > 3 * MINUTE_MS)
       .map(({ from, ms }) => ({
         kind: 'no writes in perfect health',
-        text: `clients in ${region} cannot write for ${minutes(ms)} from ${clockOf(story, from)} on`,
+        text: `clients in ${region} cannot write for ${minutes(ms)} from ${formatStoryTime(story, from)} on`,
       }));
   });
 };
@@ -91,19 +91,19 @@ const splitAtPromotions = (
 /** Each page was true when it was sent. */
 const truthful = (story: Story): readonly Finding[] =>
   story.pages.flatMap((page) =>
-    untruths(story, page).map(({ kind, text }) => ({
+    findFalseStatements(story, page).map(({ kind, text }) => ({
       kind,
       at: page.at,
-      text: `${clockOf(story, page.at)} "${page.subject}": ${text}`,
+      text: `${formatStoryTime(story, page.at)} "${page.subject}": ${text}`,
     })),
   );
 
 /** At the end, only one Region accepts writes and the last page does not require action. */
 const over = (story: Story): readonly Finding[] => {
-  const takers = new Set(story.writes.filter(({ at }) => at > story.endedAt - MINUTE_MS).map(({ by }) => by));
-  if (takers.size > 1) return [{ kind: 'two Regions take writes', text: [...takers].join(' and ') }];
-  const last = openWord(story);
-  if (!last || story.problems.length > 0 || isForgotten(story, last) || isLasting(story, topicOf(last) ?? ''))
+  const writableRegions = new Set(story.writes.filter(({ at }) => at > story.endedAt - MINUTE_MS).map(({ by }) => by));
+  if (writableRegions.size > 1) return [{ kind: 'two Regions take writes', text: [...writableRegions].join(' and ') }];
+  const last = findUnresolvedPage(story);
+  if (!last || story.problems.length > 0 || isForgotten(story, last) || outlastsStory(story, topicOf(last) ?? ''))
     return [];
   const ago = minutes(story.endedAt - last.at);
   return [
@@ -112,30 +112,30 @@ const over = (story: Story): readonly Finding[] => {
 };
 
 /** Returns the last page if it requires action. */
-export const openWord = (story: Story): SeenPage | undefined => {
-  const last = lastWord(story);
+export const findUnresolvedPage = (story: Story): SeenPage | undefined => {
+  const last = findLastPage(story);
   // A failed backup or restore has no follow-up page. Its incident says that it must be resolved manually.
-  const asks = story.isCache ? isDifference : anyOf([isHelp, isQuestion, isDifference]);
+  const asks = story.isCache ? isDifference : anyOf([isHelp, isApprovalPage, isDifference]);
   return last && asks(last) ? last : undefined;
 };
 
 /** A gap that the incident rule also reports counts as one finding, under that rule. */
 const withoutIncident = (story: Story): readonly Finding[] =>
   incidentIsOpen(story).filter(
-    ({ at = 0 }) => !woken(story).some((other) => Math.abs(Number(other.at) - at) < 2 * MINUTE_MS),
+    ({ at = 0 }) => !incidentIsTimely(story).some((other) => Math.abs(Number(other.at) - at) < 2 * MINUTE_MS),
   );
 
 const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[] = [
   ['served', served],
   ['harmless', harmless],
-  ['woken', woken],
+  ['woken', incidentIsTimely],
   ['an incident is open', withoutIncident],
   ['clients follow', clientsFollow],
   ['services follow', servicesFollow],
-  ['idle is told', idleIsTold],
-  ['loss is told', lossIsTold],
-  ['asked', asked],
-  ['left asleep', leftAsleep],
+  ['idle is told', idleIsReported],
+  ['loss is told', lossIsReported],
+  ['asked', survivorActs],
+  ['left asleep', noFalseIncidents],
   ['status is true', statusIsTrue],
   ['ready means ready', readyMeansReady],
   ['advice works', adviceWorks],
@@ -143,7 +143,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
   ['proof comes first', proofComesFirst],
   ['data is kept', dataIsKept],
   ['the cache comes back', cacheComesBack],
-  ['path is told', pathIsTold],
+  ['path is told', missingPathIsReported],
   ['a copy has no clients', copyHasNoClients],
   ['true', truthful],
   ['over', over],
@@ -155,7 +155,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
  * Returns the last page that concerns everyone. Failures of manual runs are excluded, because those pages are only for
  * the operator who started the run.
  */
-const lastWord = ({ pages, byPeople }: Story): SeenPage | undefined =>
+const findLastPage = ({ pages, byPeople }: Story): SeenPage | undefined =>
   pages.findLast(
     (page) =>
       !isAlarm(page) && !endsOnlyRestarts(pages, page) && (isGood(page) || !byPeople.has(executionIn(page) ?? '')),
@@ -170,7 +170,7 @@ const endsOnlyRestarts = (pages: Story['pages'], page: SeenPage): boolean =>
 const wordOf = (page: SeenPage | undefined): string | undefined => page && firstWordOf(page);
 
 /** The intervals between acknowledged writes of clients in a Region. */
-const gapsOf = ({ writes, beganAt, endedAt }: Story, region: string): readonly (readonly [number, number])[] => {
+const findWriteGaps = ({ writes, beganAt, endedAt }: Story, region: string): readonly (readonly [number, number])[] => {
   const own = writes.filter(({ from }) => from === region).map(({ at }) => at);
   const ends = [...own, endedAt];
   return ends.map((at, index) => [index === 0 ? beganAt : (own[index - 1] ?? beganAt), at]);

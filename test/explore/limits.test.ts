@@ -2,37 +2,51 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { gdf } from '../../functions/contract/advice.ts';
 import { guardLine } from '../../functions/paging/pages/lines.ts';
-import { difference, east, event, incident, page, ran, stated, story, type Told, until, west } from './a-story.ts';
-import { abilitiesOf } from './answers.ts';
-import { limitOf, limits } from './limits.ts';
+import {
+  difference,
+  east,
+  event,
+  incident,
+  page,
+  ran,
+  type StoryOverrides,
+  stated,
+  story,
+  until,
+  west,
+} from './a-story.ts';
+import { deriveAbilities } from './answers.ts';
+import { findLimit, limits } from './limits.ts';
 import { foreign } from './parameter-acts.ts';
-import type { ServiceLook } from './services.ts';
+import type { ServiceSnapshot } from './services.ts';
 import { MINUTE_MS as minute, type Snapshot } from './story.ts';
 import { summaryOf } from './summary.ts';
 
 interface Example {
   /** The kind of a finding in minute 20. */
   readonly kind: string;
-  readonly told: Told;
+  readonly told: StoryOverrides;
   /** Each changes one fact, so that the limit no longer applies. */
-  readonly nearMisses: readonly Told[];
+  readonly nearMisses: readonly StoryOverrides[];
 }
 
-const during = (act: string, region?: string): Told => ({ events: [{ ...event(0, act, region), until: 25 * minute }] });
-const moved = (more: Partial<Snapshot> = {}): Told =>
+const during = (act: string, region?: string): StoryOverrides => ({
+  events: [{ ...event(0, act, region), until: 25 * minute }],
+});
+const moved = (more: Partial<Snapshot> = {}): StoryOverrides =>
   until(30, { writer: west, informed: [], isPartitioned: true, ...more });
 const unknownMove = {
   told: { ...moved(), ...during('@ is dark', west) },
   nearMisses: [{ events: [] }, moved({ informed: [east] }), moved({ taking: [] })],
 };
 
-const journalLostAt = (at: number): Told => ({
+const journalLostAt = (at: number): StoryOverrides => ({
   events: [event(at, 'the item incident of the journal in @ is lost', west)],
 });
-const journalSavedAt = (at: number, region = west): Told => ({
+const journalSavedAt = (at: number, region = west): StoryOverrides => ({
   events: [event(at, 'the journal in @ is restored later to how it is now', region)],
 });
-const earlierOutage = (to: number): Told => ({ alerts: incident(5, to, { says: { kind: 'began' } }) });
+const earlierOutage = (to: number): StoryOverrides => ({ alerts: incident(5, to, { says: { kind: 'began' } }) });
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
 const cooling = page(25, 'held', { facts: [guardLine({ guard: 'CoolingDown', reason: '' })] });
 const refused = difference(1, 'PrimaryOutOfReach');
@@ -50,7 +64,7 @@ const [edited, dark] = [during('the key gets a high epoch of @', west), during('
 const oldTasks = { region: west, hosts: ['old'], published: 'new', newest: 'new', rollout: 'failed' } as const;
 const [renewed, reverted] = [{ hosts: ['new'] }, { fixed: 'old' }];
 /** How the service differs from `oldTasks` in each minute. */
-const serviceBy = (change: (minutes: number) => Partial<ServiceLook>): Told => ({
+const serviceBy = (change: (minutes: number) => Partial<ServiceSnapshot>): StoryOverrides => ({
   looks: story({}).looks.map((look) => ({ ...look, services: [{ ...oldTasks, ...change(look.at / minute) }] })),
 });
 const noteLost = event(10, 'the note of Restart in @ is lost', west);
@@ -58,25 +72,29 @@ const revert = { ...event(14, 'the task definition in @ is reverted to the old h
 
 const farEpoch = event(1, 'the key gets a far epoch of @');
 /** These stories take place in 1970, so only a negative counter is behind their clock. */
-const remembering = (counter: number): Told =>
+const remembering = (counter: number): StoryOverrides =>
   until(30, { astray: [{ of: 'key', region: east, restarts: false, epoch: { counter, region: east } }] });
 
-const failedAfter = (minutes: number): Told => ({
+const failedAfter = (minutes: number): StoryOverrides => ({
   looks: story({}).looks.map((look) => (look.at > minutes * minute ? { ...look, down: ['the parameters'] } : look)),
 });
-const lostAt = (minutes: number): Told => ({ events: [{ ...event(minutes, '@ is dark', east), until: 25 * minute }] });
+const lostAt = (minutes: number): StoryOverrides => ({
+  events: [{ ...event(minutes, '@ is dark', east), until: 25 * minute }],
+});
 
-const thereAndBack: Told = {
+const thereAndBack: StoryOverrides = {
   moves: [5, 10].map((at) => ({ at: at * minute, keys: { from: 300, to: 300 }, lostSince: undefined })),
 };
-const restoredFrom = (at: number): Told => ({ pages: [page(20, 'restored', stated('DataFrom', at * minute))] });
+const restoredFrom = (at: number): StoryOverrides => ({
+  pages: [page(20, 'restored', stated('DataFrom', at * minute))],
+});
 
-const stoppedBy = (guard: string): Told => ({
+const stoppedBy = (guard: string): StoryOverrides => ({
   commands: [ran(20, 'gdf failover', { result: guard, page: page(19, 'held') })],
 });
 
 const failedOver = { ...page(20, 'failedOver'), region: west };
-const promoting = (to: string, until: number): Told => ({
+const promoting = (to: string, until: number): StoryOverrides => ({
   promotions: [{ at: 19 * minute, until: until * minute, to }],
 });
 
@@ -270,25 +288,25 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a serverless cache whose export has unknown files': {
     kind: 'cache, advice works: "To restore the latest backup" holds at once',
-    told: { serverless: abilitiesOf({ serverlessExport: 'unexpected' }) },
-    nearMisses: [{ serverless: undefined }, { serverless: abilitiesOf({ serverlessFromS3: 'refused' }) }],
+    told: { serverless: deriveAbilities({ serverlessExport: 'unexpected' }) },
+    nearMisses: [{ serverless: undefined }, { serverless: deriveAbilities({ serverlessFromS3: 'refused' }) }],
   },
   'a serverless cache that AWS does not load': {
     kind: 'cache, advice works: gdf restore does not end the outage',
-    told: { serverless: abilitiesOf({ serverlessFromS3: 'refused' }) },
+    told: { serverless: deriveAbilities({ serverlessFromS3: 'refused' }) },
     nearMisses: [
-      { serverless: abilitiesOf({ serverlessFromS3: 'first-file' }) },
-      { serverless: { ...abilitiesOf({ serverlessFromS3: 'refused' }), provenAt: minute } },
+      { serverless: deriveAbilities({ serverlessFromS3: 'first-file' }) },
+      { serverless: { ...deriveAbilities({ serverlessFromS3: 'refused' }), provenAt: minute } },
     ],
   },
   'keys that AWS does not load, and that may have expired': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
-    told: { serverless: abilitiesOf({ serverlessFromS3: 'first-file', serverlessExport: 'several' }) },
-    nearMisses: [{ serverless: abilitiesOf() }, { serverless: abilitiesOf({ serverlessFromS3: 'empty' }) }],
+    told: { serverless: deriveAbilities({ serverlessFromS3: 'first-file', serverlessExport: 'several' }) },
+    nearMisses: [{ serverless: deriveAbilities() }, { serverless: deriveAbilities({ serverlessFromS3: 'empty' }) }],
   },
   'expiry that a serverless cache does not show': {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',
-    told: { ...expiring, serverless: abilitiesOf(), pages: [page(20, 'backup', { occasion: 'doubtful' })] },
+    told: { ...expiring, serverless: deriveAbilities(), pages: [page(20, 'backup', { occasion: 'doubtful' })] },
     nearMisses: [{ events: [] }, { serverless: undefined }, { pages: [page(20, 'emptied')] }],
   },
   'a restore before the first backup after a move back': {
@@ -374,9 +392,9 @@ test.each(limits)('the manual states the limit: $name', ({ place, words }) => {
 test.each(limits)('the limit matches only its own conditions and findings: $name', ({ name, place }) => {
   const { kind, told, nearMisses } = examples[name] as Example;
   const finding = { kind, at: 20 * minute, text: '' };
-  expect(limitOf(story(told), finding)).toBe(`${name}, ${place}`);
-  expect(limitOf(story(told), { ...finding, kind: 'served: not after silence' })).toBeUndefined();
-  expect(nearMisses.filter((miss) => limitOf(story({ ...told, ...miss }), finding))).toEqual([]);
+  expect(findLimit(story(told), finding)).toBe(`${name}, ${place}`);
+  expect(findLimit(story(told), { ...finding, kind: 'served: not after silence' })).toBeUndefined();
+  expect(nearMisses.filter((miss) => findLimit(story({ ...told, ...miss }), finding))).toEqual([]);
 });
 
 test.each([
@@ -387,7 +405,7 @@ test.each([
   const looks = changed.map((look) => ({ services: [{ ...oldTasks, published: 'old', newest: 'old' }], ...look }));
   const events = [event(lostAt, 'the note of Restart in @ is lost', west)];
   const finding = { kind: 'services follow: gdf says "follows", and an old task runs', at: 20 * minute, text: '' };
-  expect(limitOf(story({ looks, events }), finding) !== undefined).toBe(isLimit);
+  expect(findLimit(story({ looks, events }), finding) !== undefined).toBe(isLimit);
 });
 
 test('stories that hit only documented limits are counted separately and do not fail the search', () => {

@@ -1,11 +1,10 @@
 import { isAheadOfClock } from '../../functions/publication/announcement.ts';
 import { isA } from './events.ts';
-import { isOfKey, wasFalseEpochLost } from './false-epoch.ts';
+import { isAboutKey, wasFalseEpochLost } from './false-epoch.ts';
 import { incidentsOf } from './pager.ts';
 import { foreign } from './parameter-acts.ts';
 import { forbiddenIn } from './readings/offers.ts';
 import {
-  doubtsBackup,
   endsProblem,
   executionIn,
   isBeginning,
@@ -16,20 +15,21 @@ import {
   lacksTestWrite,
   namesCooldown,
   reports,
+  reportsSuspectBackup,
   topicOf,
 } from './readings/pages.ts';
-import { dataFromIn, isNotDemoted, rumouredIn } from './readings/statements.ts';
-import { couldSee, PASS_MS } from './rules/service-looks.ts';
-import { isReverted, lacks, type ServiceLook } from './services.ts';
+import { dataFromIn, isNotDemoted, possibleSuccessorIn } from './readings/statements.ts';
+import { couldSee, PASS_MS } from './rules/service-snapshots.ts';
+import { isReverted, lacks, type ServiceSnapshot } from './services.ts';
 import {
   type Finding,
-  faultsIn,
+  faultsBetween,
   hasHappened,
   isUnproven,
-  lookEveryMs,
-  looksIn,
   MINUTE_MS,
   type Story,
+  snapshotEveryMs,
+  snapshotsBetween,
 } from './story.ts';
 
 /** A documented limit on what the product can detect or do. */
@@ -53,8 +53,8 @@ const isUnconfirmed = reports('Unconfirmed');
 const areRolesUnclear = reports('RolesUnclear');
 
 /** Returns the Regions that never had a chance to detect the last cutover before `at`. */
-const unawareAt = (story: Story, at: number): readonly string[] => {
-  const looks = looksIn(story, 0, at);
+const findUnawareRegions = (story: Story, at: number): readonly string[] => {
+  const looks = snapshotsBetween(story, 0, at);
   const { writer } = looks.at(-1) ?? {};
   const before = looks.findLastIndex((look) => look.writer !== writer);
   const since = looks.slice(before + 1);
@@ -65,17 +65,17 @@ const unawareAt = (story: Story, at: number): readonly string[] => {
 
 /** The old cluster accepts writes, and the only Region that has detected its successor is down. */
 const isMoveUnknown: Limit['applies'] = (story, at) => {
-  const { writer, taking = [] } = looksIn(story, 0, at).at(-1) ?? {};
-  const unaware = unawareAt(story, at);
-  const isLost = faultsIn(story, at, at).some((fault) => isA(fault, 'dark', writer));
+  const { writer, taking = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
+  const unaware = findUnawareRegions(story, at);
+  const isLost = faultsBetween(story, at, at).some((fault) => isA(fault, 'dark', writer));
   return isLost && unaware.length === story.regions.length - 1 && unaware.some((region) => taking.includes(region));
 };
 
 const serviceLooks = (
   story: Story,
   { region, from, to }: { region: string | undefined; from: number; to: number },
-): readonly ServiceLook[] =>
-  looksIn(story, from, to).flatMap(({ services = [] }) => services.filter((each) => each.region === region));
+): readonly ServiceSnapshot[] =>
+  snapshotsBetween(story, from, to).flatMap(({ services = [] }) => services.filter((each) => each.region === region));
 
 export const limits: readonly Limit[] = [
   {
@@ -92,8 +92,8 @@ export const limits: readonly Limit[] = [
     kinds: /^cache, an incident is open: none opens/,
     applies: (story, at) => {
       const movedAt = story.moves.findLast((move) => move.at < at)?.at ?? at;
-      const faults = faultsIn(story, at, at);
-      const isLost = faults.some((fault) => isA(fault, 'dark', looksIn(story, 0, at).at(-1)?.writer));
+      const faults = faultsBetween(story, at, at);
+      const isLost = faults.some((fault) => isA(fault, 'dark', snapshotsBetween(story, 0, at).at(-1)?.writer));
       return isLost && movedAt < at && faults.some((fault) => isA(fault, 'linkCut') && fault.at < movedAt);
     },
   },
@@ -103,7 +103,7 @@ export const limits: readonly Limit[] = [
     words: 'Data loss that the health checks miss does not make a backup suspect',
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
-      const wholeAt = looksIn(story, 0, at).findLast(({ contents }) => contents?.isWhole)?.at ?? 0;
+      const wholeAt = snapshotsBetween(story, 0, at).findLast(({ contents }) => contents?.isWhole)?.at ?? 0;
       const pages = story.pages.filter((page) => page.at < at);
       const last = pages.findLast((page) => page.at <= wholeAt && (isOutOfReach(page) || isInReach(page)));
       const isPaged = pages.some((page) => page.at > wholeAt && isDataLoss(page));
@@ -117,7 +117,7 @@ export const limits: readonly Limit[] = [
     kinds: /^cache, woken: only an older incident/,
     applies: (story, at) => {
       const last = story.pages.findLast((page) => page.at < at && (isOutOfReach(page) || isInReach(page)));
-      const isFull = faultsIn(story, at, at).some((fault) => isA(fault, 'full'));
+      const isFull = faultsBetween(story, at, at).some((fault) => isA(fault, 'full'));
       return isFull && last !== undefined && isDifference(last);
     },
   },
@@ -127,9 +127,10 @@ export const limits: readonly Limit[] = [
     words: 'the other Region starts its own three-minute wait',
     kinds: /^cache, woken: up to five minutes late/,
     applies: (story, at) => {
-      const { at: servedAt = 0, writer } = looksIn(story, 0, at).findLast(({ down }) => down.length === 0) ?? {};
+      const { at: servedAt = 0, writer } =
+        snapshotsBetween(story, 0, at).findLast(({ down }) => down.length === 0) ?? {};
       // A Region that recovers before the other one pages needs a minute for its first pass.
-      const lostAt = faultsIn(story, at - MINUTE_MS, at).find((fault) => isA(fault, 'dark', writer))?.at ?? 0;
+      const lostAt = faultsBetween(story, at - MINUTE_MS, at).find((fault) => isA(fault, 'dark', writer))?.at ?? 0;
       return lostAt > servedAt + MINUTE_MS && at - lostAt < 6 * MINUTE_MS;
     },
   },
@@ -139,7 +140,7 @@ export const limits: readonly Limit[] = [
     words: 'the three-minute wait starts again',
     kinds: /^cache, woken: up to five minutes late/,
     applies: (story, at) => {
-      const servedAt = looksIn(story, 0, at).findLast(({ down }) => down.length === 0)?.at ?? 0;
+      const servedAt = snapshotsBetween(story, 0, at).findLast(({ down }) => down.length === 0)?.at ?? 0;
       return story.events.some((event) => {
         const lostAt = event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0);
         return isA(event, 'journalLost') && lostAt > servedAt && lostAt < at && at - lostAt < 5 * MINUTE_MS;
@@ -169,7 +170,7 @@ export const limits: readonly Limit[] = [
     words: 'A restore checks the other Region only when it starts.',
     kinds: /^cache, advice works: "To see what a restore in @ would do instead" calls a lost Region/,
     applies: (story, at) => {
-      const lostAt = faultsIn(story, at, at).find((fault) => isA(fault, 'dark'))?.at ?? at;
+      const lostAt = faultsBetween(story, at, at).find((fault) => isA(fault, 'dark'))?.at ?? at;
       return story.commands.some(
         ({ line, at: beganAt, endedAt }) => line.startsWith('gdf restore') && beganAt < lostAt && endedAt >= at,
       );
@@ -181,9 +182,10 @@ export const limits: readonly Limit[] = [
     words: 'or `WatchCaches` is not running',
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
-      const { at: wholeAt = 0, writer } = looksIn(story, 0, at).findLast(({ contents }) => contents?.isWhole) ?? {};
+      const { at: wholeAt = 0, writer } =
+        snapshotsBetween(story, 0, at).findLast(({ contents }) => contents?.isWhole) ?? {};
       const isPaged = story.pages.some((page) => page.at > wholeAt && page.at < at && isDataLoss(page));
-      return !isPaged && faultsIn(story, wholeAt, wholeAt).some((fault) => isA(fault, 'unwatched', writer));
+      return !isPaged && faultsBetween(story, wholeAt, wholeAt).some((fault) => isA(fault, 'unwatched', writer));
     },
   },
   {
@@ -194,7 +196,7 @@ export const limits: readonly Limit[] = [
     applies: (story, at) =>
       story.events
         .filter((event) => event.at < at && isA(event, 'keysExpire'))
-        .some((event) => faultsIn(story, event.at, at).some((fault) => isA(fault, 'infoForbidden'))),
+        .some((event) => faultsBetween(story, event.at, at).some((fault) => isA(fault, 'infoForbidden'))),
   },
   {
     name: 'a serverless cache whose export has unknown files',
@@ -225,7 +227,7 @@ export const limits: readonly Limit[] = [
     applies: (story, at) =>
       story.serverless !== undefined &&
       hasHappened(story, 'keysExpire', at) &&
-      story.pages.some((page) => Math.abs(page.at - at) < 1000 && doubtsBackup(page)),
+      story.pages.some((page) => Math.abs(page.at - at) < 1000 && reportsSuspectBackup(page)),
   },
   {
     name: 'a restore before the first backup after a move back',
@@ -245,7 +247,7 @@ export const limits: readonly Limit[] = [
     words: 'A task that starts while a plain parameter has an edited value keeps that value',
     kinds: /^(cache, )?services follow: ("follow", and|gdf says "follows"|nobody is woken without)/,
     applies: (story, at) =>
-      (looksIn(story, 0, at).at(-1)?.services ?? []).some(
+      (snapshotsBetween(story, 0, at).at(-1)?.services ?? []).some(
         ({ region, hosts }) =>
           hosts.includes(foreign) &&
           story.pages.some((page) => page.region === region && page.at < at + 2 * MINUTE_MS && isEdit(page)),
@@ -258,7 +260,7 @@ export const limits: readonly Limit[] = [
     kinds: /^(cache, )?true: "can write", and those of the parameters cannot/,
     applies: (story, at) => {
       const page = story.pages.find((each) => each.at === at);
-      const { isPartitioned = false, down = [] } = looksIn(story, 0, at).at(-1) ?? {};
+      const { isPartitioned = false, down = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
       const isUnread = isPartitioned || (page !== undefined && executionIn(page) !== undefined);
       const isPaged = story.pages.some((each) => each.at < at && each.region !== page?.region && isEdit(each));
       return isUnread && isPaged && !down.includes(`the parameter in ${page?.region}`);
@@ -284,7 +286,7 @@ export const limits: readonly Limit[] = [
     kinds: /^status is true: it exits with 0, and clients of the key/,
     applies: (story, at) => {
       const movedAt = story.promotions.findLast(({ until }) => until <= at)?.until ?? at;
-      const isPaged = story.pages.some((page) => page.at > movedAt && page.at < at && isOfKey(page));
+      const isPaged = story.pages.some((page) => page.at > movedAt && page.at < at && isAboutKey(page));
       return isPaged && hasHappened(story, 'lastEpoch', movedAt);
     },
   },
@@ -294,7 +296,7 @@ export const limits: readonly Limit[] = [
     words: "If the new primary Region's parameter is edited before ElastiCache reports the new roles",
     kinds: /^true: "cannot write", and they can/,
     applies: (story, at) => {
-      const { writer } = looksIn(story, 0, at).at(-1) ?? {};
+      const { writer } = snapshotsBetween(story, 0, at).at(-1) ?? {};
       const last = story.pages.findLast(
         (page) => page.at < at && page.region === writer && (isEdit(page) || isEditOver(page)),
       );
@@ -309,7 +311,9 @@ export const limits: readonly Limit[] = [
     kinds: /: a restore brings back (what people rolled back|the keys from before an empty one)/,
     applies: (story, at) => {
       const doneAt = story.tasks.findLast(({ line, until }) => /--backup|--empty/.test(line) && until < at)?.until ?? 0;
-      return faultsIn(story, at, at).some((fault) => isA(fault, 'dark') && Math.abs(fault.at - doneAt) < MINUTE_MS);
+      return faultsBetween(story, at, at).some(
+        (fault) => isA(fault, 'dark') && Math.abs(fault.at - doneAt) < MINUTE_MS,
+      );
     },
   },
   {
@@ -321,8 +325,8 @@ export const limits: readonly Limit[] = [
       const { at: upgradedAt = 0, region } =
         story.events.findLast((each) => isA(each, 'upgraded') && each.at < at) ?? {};
       const codes = ['dark', 'linkCut', 'elasticacheFails'] as const;
-      const faults = faultsIn(story, at, at).filter((fault) => codes.some((code) => isA(fault, code)));
-      const { runs, cluster } = { ...looksIn(story, 0, at).at(-1) };
+      const faults = faultsBetween(story, at, at).filter((fault) => codes.some((code) => isA(fault, code)));
+      const { runs, cluster } = { ...snapshotsBetween(story, 0, at).at(-1) };
       // A restore under the same id may start before a snapshot has captured the deletion.
       const isDeleted = !runs || (cluster !== undefined && story.restored.find((each) => each.at > at)?.id === cluster);
       return (
@@ -339,7 +343,7 @@ export const limits: readonly Limit[] = [
     words: 'A service that was scaled to zero before the change is reported as `follows` immediately',
     kinds: /^(cache, )?services follow: ("follow"|gdf says "follows"), and an old task runs/,
     applies: (story, at) =>
-      faultsIn(story, at, at).some((fault) => isA(fault, 'scaledToZero') && fault.at > at - 2 * MINUTE_MS),
+      faultsBetween(story, at, at).some((fault) => isA(fault, 'scaledToZero') && fault.at > at - 2 * MINUTE_MS),
   },
   {
     name: 'a failover that only a lost Region knows of',
@@ -367,7 +371,7 @@ export const limits: readonly Limit[] = [
     kinds: /^true: "cannot write", and they can/,
     applies: (story, at) =>
       story.pages.some((page) => page.at === at && topicOf(page) === 'ApprovalDeclined') &&
-      looksIn(story, at - 1.5 * MINUTE_MS, at).some(({ down }) => down.length > 0),
+      snapshotsBetween(story, at - 1.5 * MINUTE_MS, at).some(({ down }) => down.length > 0),
   },
   {
     name: 'a promotion of an old primary that was never demoted',
@@ -386,7 +390,7 @@ export const limits: readonly Limit[] = [
     words: 'While automation is paused, only you can publish a new primary',
     kinds: /^clients follow: not those of the (key|parameter)$/,
     applies: (story, at) => {
-      const { writer } = looksIn(story, 0, at).at(-1) ?? {};
+      const { writer } = snapshotsBetween(story, 0, at).at(-1) ?? {};
       const recent = story.pages.filter((page) => page.at <= at && page.at > at - 5 * MINUTE_MS);
       const isPaused = story.events.some((event) => event.at <= at && isA(event, 'paused'));
       return isPaused && writer !== undefined && recent.some((page) => forbiddenIn(page) === writer);
@@ -399,8 +403,8 @@ export const limits: readonly Limit[] = [
     kinds: /^true: "served", and those of DNS are not/,
     applies: (story, at) => {
       const { region = '' } = story.pages.find((page) => page.at === at) ?? {};
-      const { isPartitioned = false, byDns = [] } = looksIn(story, 0, at).at(-1) ?? {};
-      return isPartitioned && byDns.every((each) => each === region) && unawareAt(story, at).includes(region);
+      const { isPartitioned = false, byDns = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
+      return isPartitioned && byDns.every((each) => each === region) && findUnawareRegions(story, at).includes(region);
     },
   },
   {
@@ -411,7 +415,7 @@ export const limits: readonly Limit[] = [
     applies: (story, at) => {
       const held = story.pages.find((page) => page.at > at + MINUTE_MS && namesCooldown(page));
       if (!held?.truth.isBehind) return false;
-      const { isPartitioned, writer = '' } = looksIn(story, 0, held.at).at(-1) ?? {};
+      const { isPartitioned, writer = '' } = snapshotsBetween(story, 0, held.at).at(-1) ?? {};
       return isPartitioned || held.truth.dark.includes(writer);
     },
   },
@@ -422,9 +426,9 @@ export const limits: readonly Limit[] = [
     kinds: /^clients follow: not those of the (key|parameter)$/,
     applies: (story, at) => {
       const promoted = story.promotions.findLast(({ until }) => until <= at)?.to;
-      const { astray = [] } = looksIn(story, 0, at).at(-1) ?? {};
+      const { astray = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
       // `Reconcile` sees the end of the change in its next pass.
-      const isModifying = faultsIn(story, at - 2 * MINUTE_MS, at).some((fault) => isA(fault, 'modifying'));
+      const isModifying = faultsBetween(story, at - 2 * MINUTE_MS, at).some((fault) => isA(fault, 'modifying'));
       return isModifying && promoted !== undefined && astray.every(({ epoch }) => epoch?.region === promoted);
     },
   },
@@ -436,11 +440,11 @@ export const limits: readonly Limit[] = [
     applies: (story, at) => {
       const edit = story.events.findLast((each) => each.at < at && isA(each, 'keyRaised'));
       const named = edit?.region;
-      const isDark = faultsIn(story, at, at).some((fault) => isA(fault, 'dark', named));
+      const isUnreachable = faultsBetween(story, at, at).some((fault) => isA(fault, 'dark', named));
       const isPaged = story.pages.some(
-        (page) => page.at > Number(edit?.at) && page.at < at + MINUTE_MS && rumouredIn(page) === named,
+        (page) => page.at > Number(edit?.at) && page.at < at + MINUTE_MS && possibleSuccessorIn(page) === named,
       );
-      return isPaged && (isDark || looksIn(story, 0, at).at(-1)?.isPartitioned === true);
+      return isPaged && (isUnreachable || snapshotsBetween(story, 0, at).at(-1)?.isPartitioned === true);
     },
   },
   {
@@ -449,7 +453,7 @@ export const limits: readonly Limit[] = [
     words: 'Someone writes an epoch that is ahead of the clock, and that value is later deleted.',
     kinds: /^(clients follow: not those|(woken|status is true): .* clients) of the key/,
     applies: (story, at) => {
-      const { astray = [] } = looksIn(story, 0, at).at(-1) ?? {};
+      const { astray = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
       const movedAt = story.promotions.findLast(({ until }) => until <= at)?.until ?? 0;
       const isFalse = astray.length > 0 && astray.every(({ epoch }) => epoch && isAheadOfClock(epoch, at));
       return isFalse && wasFalseEpochLost(story, movedAt);
@@ -463,7 +467,7 @@ export const limits: readonly Limit[] = [
     applies: (story, at) => {
       const { region, truth } = story.pages.find((page) => page.at === at) ?? {};
       const edit = story.events.findLast((each) => each.at < at && isA(each, 'parameterEdited', region));
-      const isSilent = Boolean(truth?.dark.length || looksIn(story, 0, at).at(-1)?.isPartitioned);
+      const isSilent = Boolean(truth?.dark.length || snapshotsBetween(story, 0, at).at(-1)?.isPartitioned);
       return (
         isSilent && story.pages.some((page) => page.at > Number(edit?.at) && page.at <= at && areRolesUnclear(page))
       );
@@ -476,9 +480,9 @@ export const limits: readonly Limit[] = [
     kinds: /^(cache, )?status is true: it exits with 0, and clients of one parameter/,
     applies: (story, at) => {
       const unread = story.regions
-        .filter((region) => faultsIn(story, at, at).some((fault) => isA(fault, 'parameterStoreFails', region)))
+        .filter((region) => faultsBetween(story, at, at).some((fault) => isA(fault, 'parameterStoreFails', region)))
         .map((region) => `the parameter in ${region}`);
-      const { down = [] } = looksIn(story, 0, at).at(-1) ?? {};
+      const { down = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
       return down.length > 0 && down.every((group) => unread.includes(group));
     },
   },
@@ -492,9 +496,9 @@ export const limits: readonly Limit[] = [
         // The act that restores a journal does so four minutes later.
         const goneAt = event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0);
         // A new record is created only in the next pass.
-        const stopped = faultsIn(story, goneAt, goneAt).find((fault) => isA(fault, 'restartBlind', event.region));
+        const stopped = faultsBetween(story, goneAt, goneAt).find((fault) => isA(fault, 'restartBlind', event.region));
         const lostAt = Math.min(stopped?.until ?? goneAt, at);
-        const own = looksIn(story, lostAt, at).flatMap((look) =>
+        const own = snapshotsBetween(story, lostAt, at).flatMap((look) =>
           (look.services ?? []).filter(
             // The host may change after the loss but before the next pass has recorded the old host again.
             (each) => each.region === event.region && (look.at > lostAt + MINUTE_MS || lacks(each, each.newest)),
@@ -529,8 +533,8 @@ export const limits: readonly Limit[] = [
       story.events
         .filter((event) => isA(event, 'reverted'))
         .some(({ region = '', at: from, until = Infinity }) => {
-          const to = Math.min(until, at - lookEveryMs);
-          const isSeen = looksIn(story, from + PASS_MS, to).some((look) => couldSee(story, region, look.at));
+          const to = Math.min(until, at - snapshotEveryMs);
+          const isSeen = snapshotsBetween(story, from + PASS_MS, to).some((look) => couldSee(story, region, look.at));
           const { fixed } = { ...serviceLooks(story, { region, from, to }).findLast(isReverted) };
           const since = serviceLooks(story, { region, from: to, to: at });
           return !isSeen && since.length > 0 && since.every(({ hosts }) => hosts.some((host) => host === fixed));
@@ -544,12 +548,12 @@ export const limits: readonly Limit[] = [
     applies: (story, at) =>
       story.promotions
         .filter((call) => call.at < at && call.until > at)
-        .some((call) => faultsIn(story, call.at, call.at).some((fault) => isA(fault, 'promotionsHang'))),
+        .some((call) => faultsBetween(story, call.at, call.at).some((fault) => isA(fault, 'promotionsHang'))),
   },
 ];
 
 /** Returns the documented limit that explains a finding, and its location in the manual. */
-export const limitOf = (story: Story, { kind, at }: Finding): string | undefined => {
+export const findLimit = (story: Story, { kind, at }: Finding): string | undefined => {
   const limit = limits.find(({ kinds, applies }) => at !== undefined && kinds.test(kind) && applies(story, at));
   return limit && `${limit.name}, ${limit.place}`;
 };

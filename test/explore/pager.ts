@@ -1,4 +1,4 @@
-import { closers } from '../../functions/aws/page-forms.ts';
+import { resolutionNotes } from '../../functions/aws/page-formats.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { isA } from './events.ts';
 import { isSeparation } from './readings/pages.ts';
@@ -16,9 +16,9 @@ export interface Alert {
   readonly isForPeople: boolean;
 }
 
-export const alertOf = ({ at, region = '', detail = {} }: Entry): Alert => {
+export const parseAlert = ({ at, region = '', detail = {} }: Entry): Alert => {
   const { AlarmName, NewStateValue, AlarmDescription } = JSON.parse(String(detail.message));
-  const isForPeople = AlarmDescription.includes(closers.person);
+  const needsManualResolution = AlarmDescription.includes(resolutionNotes.person);
   return {
     at,
     region,
@@ -26,7 +26,7 @@ export const alertOf = ({ at, region = '', detail = {} }: Entry): Alert => {
     state: NewStateValue,
     subject: String(detail.subject),
     text: AlarmDescription,
-    isForPeople,
+    isForPeople: needsManualResolution,
   };
 };
 
@@ -68,7 +68,7 @@ export const isDelayedSwitch = ({ key }: Pick<Alert, 'key'>): boolean => key.end
  * The incident reports that an ECS service has not picked up the endpoint, or that the services are not being
  * monitored.
  */
-export const isOfServices = ({ key }: Pick<Alert, 'key'>): boolean =>
+export const isAboutServices = ({ key }: Pick<Alert, 'key'>): boolean =>
   /RestartStuck|services-unwatched|checks-stopped/.test(key);
 
 /** The incidents that are open at the given time and that a later page should resolve. */
@@ -78,7 +78,7 @@ export const awaited = (story: Story, at = Number.MAX_VALUE): readonly Incident<
   );
 
 /** The subject of an incident, without its datastore, Region and execution names. */
-export const troubleOf = ({ name }: Story, { key }: Pick<Alert, 'key'>): string =>
+export const getIncidentTopic = ({ name }: Story, { key }: Pick<Alert, 'key'>): string =>
   key.startsWith('failover/')
     ? (/^(DIFFERENCE\/\w+|\w+)/.exec(key.split('/').slice(3).join('/'))?.[0] ?? key)
     : key.replace(/^(\w+-)?failover-/, '').replace(`${name}-`, '');
@@ -87,7 +87,7 @@ export const troubleOf = ({ name }: Story, { key }: Pick<Alert, 'key'>): string 
  * Whether the problem in a page or incident outlasts a story. Only an operator can rebuild after a separation or give a
  * cache a new recovery Region, and backup age is evaluated over three hours.
  */
-export const isLasting = ({ looks, events, pages }: Story, name: string): boolean => {
+export const outlastsStory = ({ looks, events, pages }: Story, name: string): boolean => {
   if (name.includes('RestoreWouldFail')) return looks.at(-1)?.hasRefuge === false;
   const isSeparated = events.some((event) => isA(event, 'separatedByHand')) || pages.some(isSeparation);
   return name.includes('backup-age') || (isSeparated && /Separated|NoStandby|NotAMember|replication-broken/.test(name));
@@ -96,8 +96,8 @@ export const isLasting = ({ looks, events, pages }: Story, name: string): boolea
 /** Once everything is healthy, each incident is resolved or says that it must be resolved manually. */
 export const resolved = (story: Story): readonly Finding[] =>
   (story.problems.length > 0 ? [] : awaited(story))
-    .filter(({ key }) => !isLasting(story, key))
+    .filter(({ key }) => !outlastsStory(story, key))
     .map((incident) => ({
-      kind: `${troubleOf(story, incident)} stays open`,
+      kind: `${getIncidentTopic(story, incident)} stays open`,
       text: `all is well, and nothing has resolved "${incident.subject}" of ${incident.region}`,
     }));

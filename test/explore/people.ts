@@ -1,6 +1,6 @@
-import { InVain } from '../stage/in-vain.ts';
 import type { Stage } from '../stage/stage.ts';
-import type { Means } from './act.ts';
+import { WaitTimeout } from '../stage/wait-timeout.ts';
+import type { ActTools } from './act.ts';
 import { runsIn } from './readings/offers.ts';
 
 const questions = ({ see }: Stage, region: string): number =>
@@ -16,13 +16,13 @@ export const startAndApprove = async (
   await stage.people.start(region, request);
   const isAsked = () => questions(stage, region) > before;
   await stage.until('a question', isAsked, { within: 30_000, every: 1_000 }).catch((error: unknown) => {
-    if (!(error instanceof InVain)) throw error;
+    if (!(error instanceof WaitTimeout)) throw error;
   });
   if (isAsked()) await stage.people.approve(region, 'bob');
 };
 
 /** Starts the run that a Region's pages last offered, or a run without options if they offered none. */
-export const startOffered = async (stage: Stage, region: string, { pages }: Means): Promise<void> => {
+export const startOffered = async (stage: Stage, region: string, { pages }: ActTools): Promise<void> => {
   const offered = pages.filter((page) => page.region === region).flatMap((page) => runsIn(page) ?? []);
   const { input, ...last } = offered.at(-1) ?? { region, input: {} };
   const filledIn = 'override' in input && { reason: 'as told', requestedBy: 'ada' };

@@ -1,22 +1,22 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Profile } from '../../functions/contract/policy.ts';
 import type { AwsError } from '../../sandbox/aws/service.ts';
 import type { RunRecord } from '../../sandbox/checkers.ts';
 import { configOf, isDefault } from '../simulation/assembly/shapes.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
-import { InVain } from '../stage/in-vain.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
-import { isAbsent, type Means, unlessDeleted } from './act.ts';
+import { WaitTimeout } from '../stage/wait-timeout.ts';
+import { type ActTools, isAbsent, unlessDeleted } from './act.ts';
 import { allMoments } from './acts.ts';
 import { AllCaches } from './all-caches.ts';
 import { fill } from './contents.ts';
 import { type Event, isA } from './events.ts';
-import { openWord } from './judge.ts';
-import { awaited, isLasting } from './pager.ts';
+import { findUnresolvedPage } from './judge.ts';
+import { awaited, outlastsStory } from './pager.ts';
 import { actNamed, hasSeveralCaches } from './plots.ts';
-import { type Reader, readerOf } from './reader.ts';
+import { createReader, type Reader } from './reader.ts';
 import { offersToGdf } from './readings/offers.ts';
 import { isEdit, isQuietAlarm, isRecordConflict, topicOf } from './readings/pages.ts';
 import { isRestartStuck } from './readings/services.ts';
@@ -61,21 +61,21 @@ export interface World {
 export const configIn = ({ shape, ...setting }: World): Config => configOf(shape, setting);
 
 /** A datastore or cache, and the on-call engineer for it. */
-type Subject = Recording & { readonly reader: Reader };
+type StorySubject = Recording & { readonly reader: Reader };
 
 /** State that carries over from one chapter to the next. */
 interface Run {
   readonly stage: Stage;
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly StorySubject[];
   readonly allCaches: AllCaches;
   readonly events: Event[];
   /** The functions that end the active faults. */
   readonly ends: Map<() => void, Step['minutes']>;
-  readonly route53: Means['route53'];
+  readonly route53: ActTools['route53'];
   onCall: Chapter['onCall'];
 }
 
-export interface Played {
+export interface SequenceRun {
   /** One for each datastore and cache. */
   readonly stories: readonly Story[];
   readonly runRecord: RunRecord;
@@ -85,7 +85,7 @@ export interface Played {
  * Runs a sequence until everything works again, or until the operator has followed the pages three times without
  * success. Rejects if the sequence cannot be run.
  */
-export const play = async (sequence: Sequence, world: World): Promise<Played> => {
+export const play = async (sequence: Sequence, world: World): Promise<SequenceRun> => {
   let stories: readonly Story[] = [];
   const { automation, separation, dns, wakeOnCompositeAlarms, fewerWakes, deployment, ecsServices, answers } = sequence;
   // `auto` needs two confirmations, which the default configuration does not have.
@@ -115,7 +115,7 @@ export const play = async (sequence: Sequence, world: World): Promise<Played> =>
       const allCaches = new AllCaches(stage, gdf, recordings);
       const subjects = recordings.map((each) => ({
         ...each,
-        reader: allCaches.readerFor(each.story, readerOf(each, gdf)),
+        reader: allCaches.readerFor(each.story, createReader(each, gdf)),
       }));
       stories = subjects.map(({ story }) => story);
       await playAll(
@@ -172,7 +172,7 @@ const tell = ({ events, stage }: Run, what: string): void => void events.push({ 
  * The on-call engineer immediately dry-runs each page's commands, follows the page half a minute later, and checks
  * `gdf status` periodically, or every minute while an ECS service is out of date.
  */
-const keepWatch = (run: Run, { stage, story, reader }: Subject): void => {
+const keepWatch = (run: Run, { stage, story, reader }: StorySubject): void => {
   let [tried, read] = [0, 0];
   const tryPages = (): void => {
     for (const page of story.pages.slice(tried)) stage.after(0, () => reader.tryAll(page));
@@ -215,14 +215,14 @@ const watchAllCaches = (run: Run): void =>
   });
 
 /** Waits until a step is due, and performs it. An action that AWS rejects or does not respond to is not retried. */
-const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): Promise<void> => {
+const take = async (run: Run, step: Step, homes: ReadonlyMap<StorySubject, string>): Promise<void> => {
   const { subjects, events, ends } = run;
   const { act, of = run.stage.datastore, after, seconds, minutes } = step;
   const subject = subjects.find(({ story }) => story.name === of);
   if (!subject) throw new RangeError(`there is no datastore or cache ${of}`);
   const { stage } = subject;
   const isMoment = allMoments[after];
-  if (isMoment) await stage.next(after, isMoment, { within: 15 * MINUTE_MS }).catch(unlessInVain);
+  if (isMoment) await stage.next(after, isMoment, { within: 15 * MINUTE_MS }).catch(ignoreTimeout);
   await stage.advance(seconds * 1000);
   const { name, by, hinders, begin } = actNamed(act);
   const { regions } = stage;
@@ -231,7 +231,7 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): 
   const what = `${name.replace('@', region)}${length}${subjects.length > 1 ? ` (${of})` : ''}`;
   const begun = { at: stage.now(), act: name, region: name.includes('@') ? region : stage.primary, by };
   try {
-    const over = await begin(notingRuns(subject), region, meansOf(run, subject));
+    const over = await begin(withRunTracking(subject), region, createActTools(run, subject));
     const event: Event = { ...begun, what, hinders };
     events.push(event);
     if (typeof over !== 'function') return;
@@ -249,7 +249,7 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): 
   }
 };
 
-const meansOf = ({ events, route53, allCaches }: Run, { stage, story, reader }: Subject): Means => ({
+const createActTools = ({ events, route53, allCaches }: Run, { stage, story, reader }: StorySubject): ActTools => ({
   ...{ gdf: reader.run, allCaches, route53, pages: story.pages },
   carryOut: (line) => stage.after(0, () => reader.carryOut(line)),
   hinder: (what) => {
@@ -260,7 +260,7 @@ const meansOf = ({ events, route53, allCaches }: Run, { stage, story, reader }: 
 });
 
 /** Records the executions that operators start in the console. */
-const notingRuns = ({ stage, story }: Subject): Stage => {
+const withRunTracking = ({ stage, story }: StorySubject): Stage => {
   const start: Stage['people']['start'] = async (...request) => {
     const arn = await stage.people.start(...request);
     story.byPeople.add(arn);
@@ -269,14 +269,14 @@ const notingRuns = ({ stage, story }: Subject): Stage => {
   return { ...stage, people: { ...stage.people, start } };
 };
 
-const unlessInVain = (error: unknown): void => {
-  if (!(error instanceof InVain)) throw error;
+const ignoreTimeout = (error: unknown): void => {
+  if (!(error instanceof WaitTimeout)) throw error;
 };
 const isMistake = (error: unknown): boolean =>
   /^(Type|Reference|Range)Error$/.test(String(Reflect.get(Object(error), 'name'))) && !isAbsent(error);
 
 /** Takes down the clients' Region once they have been able to write, and `gdf ready` has passed, for an hour. */
-const tryReadiness = async (run: Run, subject: Subject): Promise<void> => {
+const tryReadiness = async (run: Run, subject: StorySubject): Promise<void> => {
   const { stage, story, reader } = subject;
   for (let minutes = 0; minutes <= 60; minutes += 20) {
     if (minutes > 0) await stage.advance(20 * MINUTE_MS);
@@ -303,8 +303,8 @@ const heal = async (run: Run): Promise<void> => {
   for (const datastore of Object.keys(stage.config.datastores))
     for (const region of stage.regions)
       for (const name of [
-        namesIn(stage.config).switchParameter(datastore),
-        namesIn(stage.config).acknowledgedParameter(datastore),
+        deploymentNames(stage.config).switchParameter(datastore),
+        deploymentNames(stage.config).acknowledgedParameter(datastore),
       ])
         await stage.people.putParameter(region, name, undefined).catch((error: AwsError) => {
           if (error.code !== 'ParameterNotFound') throw error;
@@ -346,8 +346,9 @@ const restartRolledBack = async ({ stage, subjects }: Run): Promise<void> => {
  */
 const end = async (run: Run): Promise<void> => {
   const { stage, subjects } = run;
-  const isSettled = (subject: Subject): boolean =>
-    problemsOf(subject).length === 0 && openIn(subject.story).every((name) => isLasting(subject.story, name));
+  const isSettled = (subject: StorySubject): boolean =>
+    listCurrentProblems(subject).length === 0 &&
+    openIn(subject.story).every((name) => outlastsStory(subject.story, name));
   let well = 0;
   for (let minutes = 0; minutes < 20 && well < 5; minutes += 1) {
     await stage.advance(MINUTE_MS);
@@ -360,27 +361,29 @@ const end = async (run: Run): Promise<void> => {
   if (well < 5) await stage.advance(5 * MINUTE_MS);
   // A Region that was down gets its new host only after it recovers.
   await restartForgotten(run);
-  if (subjects.some((each) => problemsOf(each).length > 0 && each.story.pages.some(isEdit))) {
+  if (subjects.some((each) => listCurrentProblems(each).length > 0 && each.story.pages.some(isEdit))) {
     // The page advises this restart. No repair outranks the epoch of an edit that was replaced before any check.
     for (const each of subjects) each.stage.restartClients();
     await stage.advance(MINUTE_MS);
   }
   run.onCall = 'follows';
-  for (let attempt = 0; attempt < 3 && subjects.some((each) => problemsOf(each).length > 0); attempt += 1) {
-    for (const subject of subjects) if (problemsOf(subject).length > 0) stage.after(0, () => followNewest(subject));
+  for (let attempt = 0; attempt < 3 && subjects.some((each) => listCurrentProblems(each).length > 0); attempt += 1) {
+    for (const subject of subjects)
+      if (listCurrentProblems(subject).length > 0) stage.after(0, () => followNewest(subject));
     await stage.advance(15 * MINUTE_MS);
   }
   run.onCall = undefined;
-  for (const subject of subjects) Object.assign(subject.story, { problems: problemsOf(subject), endedAt: stage.now() });
+  for (const subject of subjects)
+    Object.assign(subject.story, { problems: listCurrentProblems(subject), endedAt: stage.now() });
 };
 
 /** The subjects of the last page and the open incidents. */
 const openIn = (story: Story): readonly string[] => {
-  const last = openWord(story);
+  const last = findUnresolvedPage(story);
   return [...(last ? [topicOf(last) ?? ''] : []), ...awaited(story).map(({ key }) => key)];
 };
 
-const followNewest = async ({ story, reader }: Subject): Promise<void> => {
+const followNewest = async ({ story, reader }: StorySubject): Promise<void> => {
   for (const { region } of story.looks.at(-1)?.services?.filter((each) => lacks(each, each.published)) ?? []) {
     const page = story.pages.findLast((each) => each.region === region && isRestartStuck(each));
     if (page) await reader.follow(page, 'follows');
@@ -390,7 +393,7 @@ const followNewest = async ({ story, reader }: Subject): Promise<void> => {
 };
 
 /** Lists the current problems: anything that has not converged, and clients that are out of date or cannot write. */
-const problemsOf = ({ stage, story }: Subject): readonly string[] => {
+const listCurrentProblems = ({ stage, story }: StorySubject): readonly string[] => {
   const { see, regions } = stage;
   if (story.isCopy) return regions.filter(see.published).map((region) => `${region} publishes the copy`);
   const cluster = clusterNamed(stage, story.looks.at(-1)?.cluster);

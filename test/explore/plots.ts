@@ -1,8 +1,8 @@
-import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
 import { subjectIn } from '../stage/subject.ts';
-import { type Act, fault, person, routine, storeLogin, typed, unlessDeleted } from './act.ts';
+import { type Act, fault, person, routine, storeCredentials, typed, unlessDeleted } from './act.ts';
 import { acts, outages, route53Down, takeoverActs } from './acts.ts';
 import { contentActs, dataActs, fullCache } from './data-acts.ts';
 import { endpointActs, plainActs } from './parameter-acts.ts';
@@ -20,7 +20,7 @@ const isCache: Fits = (stage) => !isDatastore(stage);
 /** Returns the datastore that a cache under `backups` is a copy of. */
 export const originalOf = ({ config, datastore }: Parameters<Fits>[0]): string | undefined => {
   const cache = config.backups?.[datastore];
-  return cache && datastoreBehind(config, cache);
+  return cache && findBackedUpDatastore(config, cache);
 };
 /** The caches under `backups` that are not copies. */
 export const cachesWithClients = (config: Config): readonly string[] =>
@@ -66,14 +66,14 @@ const rotation =
     // ElastiCache does not change the password of a busy cluster.
     if (caches.clusters.some((each) => /creating|modifying|snapshotting/.test(String(elasticache.status(each)))))
       return undefined;
-    const store = (region: string) => storeLogin(stage, region);
+    const store = (region: string) => storeCredentials(stage, region);
     caches.rotate(`a-new-password-${now()}`);
     for (const region of regions) if (!isForgotten || region !== forgotten) store(region);
     return isForgotten ? () => store(forgotten) : undefined;
   };
 
 /** Degraded states that can last for days while clients can write, mostly when `@` is a standby. */
-export const ailments: readonly Act[] = [
+export const degradations: readonly Act[] = [
   ...named(2, '@ is dark'),
   route53Down,
   fault(1, 'INFO and ROLE are forbidden in @', ({ caches }, region) => {
@@ -104,9 +104,9 @@ export const ailments: readonly Act[] = [
 ];
 
 /** Routine operations. A cutover targets `@`. */
-export const chores: readonly Act[] = [
+export const routineActs: readonly Act[] = [
   routine(1, 'the application flushes the cache of @', ({ caches, see }, region) => {
-    if (see.takesWrites(region)) caches.nemesis.flush(caches.clusterIn(region));
+    if (see.acceptsWrites(region)) caches.nemesis.flush(caches.clusterIn(region));
   }),
   ...only(hasPassword, routine(1, 'the password is rotated', rotation(false))),
   ...only(hasGameDays, routine(4, 'people hold a game day', typed('game-day', '--soak 2'))),
@@ -156,7 +156,7 @@ export const outageDay: Act = person(1, 'people hold a game day with an outage',
 /** The short-term acts for a cache under `backups`. */
 export const cacheActs: readonly Act[] = [
   ...outages,
-  ...chores,
+  ...routineActs,
   route53Down,
   person(1, 'the parameter in @ is forged', ({ people, datastore, see }, region) => {
     const host = see.published(region)?.configuration ? 'configuration' : 'primary';
@@ -174,7 +174,7 @@ export const actNamed = (name: string): Act => {
     ...acts,
     ...takeoverActs,
     ...losses,
-    ...ailments,
+    ...degradations,
     ...cacheActs,
     ...interruptionActs,
     ...serviceActs,

@@ -10,7 +10,7 @@ const safetyCheckers = checkers.filter(({ id }) => id.startsWith('N'));
  * Returns a run's violations of docs/safety.md, for all datastores and caches. Each guarantee is a separate kind of
  * finding.
  */
-export const brokenPromises = (record: RunRecord): readonly Finding[] =>
+export const findGuaranteeViolations = (record: RunRecord): readonly Finding[] =>
   safetyCheckers
     .flatMap(({ check }) => check(record))
     .map(({ id, at, what }) => ({ kind: `promise ${id} is broken`, at, text: what }));

@@ -1,15 +1,15 @@
-import { whyRisky } from '../../functions/backups/restore/compare-clusters.ts';
+import { describeCutoverRisk } from '../../functions/backups/restore/compare-clusters.ts';
+import type { ObservedCacheOutage } from '../../functions/backups/watch/observed-outage.ts';
 import { cacheDownPage } from '../../functions/backups/watch/outage-pages.ts';
-import type { CacheOutageSeen } from '../../functions/backups/watch/outage-seen.ts';
 import type { Evidence } from '../../functions/contract/evidence.ts';
 import type { Page } from '../../functions/contract/page.ts';
 import { differencePage, finishedPage } from '../../functions/paging/pages/difference.ts';
-import { problemsOverPage } from '../../functions/paging/pages/problems-over.ts';
-import { unservedPage } from '../../functions/paging/pages/unavailable.ts';
+import { problemsResolvedPage } from '../../functions/paging/pages/problems-resolved.ts';
+import { unavailablePage } from '../../functions/paging/pages/unavailable.ts';
 import { differences, findings } from '../../functions/problems/catalogue.ts';
-import { reasonOf } from '../../functions/problems/problem.ts';
+import { toProblemName } from '../../functions/problems/problem.ts';
 import { withSuccessor } from '../../functions/reconcile/replaced.ts';
-import { cache, ended, restore } from '../functions/paging/a-page-of-each-kind.ts';
+import { buildOutcomePage, cache, restore } from '../functions/paging/a-page-of-each-kind.ts';
 import { assessmentOf, nothingBeside } from '../support/evidence.ts';
 import { passOver } from '../support/pass.ts';
 import { answered } from '../support/readings.ts';
@@ -21,9 +21,9 @@ const availability = { state: 'unknown', detail: 'no test write succeeded' } as 
 const place = { datastore: 'sessions', region: west, outage: instant(ago(120)), availability };
 
 const held = (evidence: Partial<Evidence>): Page =>
-  unservedPage({ ...place, ...assessmentOf(evidence), beside: nothingBeside });
+  unavailablePage({ ...place, ...assessmentOf(evidence), beside: nothingBeside });
 
-const cacheDown = (seen: Partial<CacheOutageSeen>): Page =>
+const cacheDown = (seen: Partial<ObservedCacheOutage>): Page =>
   cacheDownPage({
     ...{
       name: 'catalog',
@@ -33,12 +33,12 @@ const cacheDown = (seen: Partial<CacheOutageSeen>): Page =>
       outage: place.outage,
       now: new Date(now),
     },
-    availability: { ...availability, isRegionSilent: true, isLoginRefused: false },
+    availability: { ...availability, isRegionUnresponsive: true, isAuthRejected: false },
     ...seen,
   });
 
 const holding = (keys: number) => ({ region: west, id: 'catalog-usw2', count: answered({ keys, shards: 1 }) });
-const fewKeys = whyRisky({ from: holding(300), to: holding(3), backup: undefined, origin: undefined }) ?? '';
+const fewKeys = describeCutoverRisk({ from: holding(300), to: holding(3), backup: undefined, origin: undefined }) ?? '';
 const finding = { reason: 'RestoreWouldFail', subject: 'subnetGroup', detail: 'It is missing.', todo: 'Create it.' };
 
 const asPrimary: Partial<Evidence> = { roles: { here: 'PRIMARY', primary: west, disagree: [] } };
@@ -52,21 +52,21 @@ const rumours = withSuccessor(
 /** Pages that no story in `explore.test.ts` produces, created with the product's own builders. */
 export const rarePages: readonly Page[] = [
   ...Object.keys({ ...differences, ...findings }).flatMap((name) => [
-    differencePage(place, { reason: reasonOf(name), detail: 'it lasts' }),
-    problemsOverPage({ ...place, clients: availability, about: ['Differences'] })([name], []),
+    differencePage(place, { reason: toProblemName(name), detail: 'it lasts' }),
+    problemsResolvedPage({ ...place, clients: availability, about: ['Differences'] })([name], []),
   ]),
   ...rumours.map((problem) => differencePage(place, problem)),
   held({ lastPromotedAt: ago(60) }),
   held({ preferred: outside }),
   held(asPrimary),
-  ended(
+  buildOutcomePage(
     { outcome: 'held', overrideWith: { datastore: 'sessions', override: ['RolesUnclear'] } },
     {},
     { state: { run: aRun({ trigger: 'manual' }), assessment: replaced } },
   ),
   finishedPage({ name: 'sessions', datastore: sessions, here: west, readAt: now }, intent(2, { kind: 'switchover' })),
   cacheDown({ inUse: { region: west, id: 'catalog-usw2' }, used: answered(undefined) }),
-  cacheDown({ unused: { status: 'create-failed' } as CacheOutageSeen['unused'] }),
+  cacheDown({ unused: { status: 'create-failed' } as ObservedCacheOutage['unused'] }),
   restore('planned', { obstacles: [finding.detail], findings: [finding] }),
   restore('failed', { reason: 'RestoreFailed: catalog-usw2 is create-failed' }),
   restore('planned', { obstacles: [fewKeys], needsAccept: true }),

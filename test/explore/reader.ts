@@ -1,20 +1,20 @@
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
-import { storeLogin } from './act.ts';
+import { storeCredentials } from './act.ts';
 import { isA } from './events.ts';
 import { isConditional, isFor, isForLater, type Offer, offersToGdf } from './readings/offers.ts';
 import { anyOf, executionIn, isRecordConflict, statesBadRestore } from './readings/pages.ts';
-import { type Told, told } from './readings/reading.ts';
+import { type ProductOutput, wrapOutput } from './readings/reading.ts';
 import { isRestartStuck } from './readings/services.ts';
 import { warnsOfPath } from './readings/statements.ts';
 import { deletionsIn, hasCreatedCluster, restoresIn, staleSecretIn, warnsOfFewKeys } from './readings/words.ts';
-import { isAtWork, type Recording } from './record.ts';
+import { isActiveExecution, type Recording } from './record.ts';
 import type { Chapter } from './sequence.ts';
 import { repairService } from './service-acts.ts';
-import { type Command, faultsIn, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
+import { type Command, faultsBetween, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
 
 /** The facts that an operator uses to evaluate each condition in a page. */
-interface Known {
+interface OperatorFacts {
   /** Clients that read all parameters cannot write. */
   readonly isDown: boolean;
   /** The cache is responding and has not lost data. */
@@ -32,7 +32,7 @@ interface Known {
 }
 
 /** A gdf command in a page. */
-interface Offered extends Offer {
+interface OfferedCommand extends Offer {
   readonly line: string;
   readonly page: SeenPage;
 }
@@ -41,19 +41,20 @@ const isToChoose = isFor('ChooseBackup');
 const isToReplace = isFor('ReplaceCluster');
 export const isToRestore = isFor('Restore');
 
-const isRehearsal = (offer: Offered): boolean =>
+const isRehearsal = (offer: OfferedCommand): boolean =>
   /^gdf restore(?!.*--(existing|backup)).*--dry-run/.test(offer.line) && !isConditional(offer) && !isToChoose(offer);
-const endsCooldown = (offer: Offered): boolean => offer.line.startsWith('gdf acknowledge') && isConditional(offer);
-const answers = ({ line }: Offered): boolean => line.startsWith('gdf approve');
-const declines = ({ line }: Offered): boolean => line.includes('--decline');
+const endsCooldown = (offer: OfferedCommand): boolean =>
+  offer.line.startsWith('gdf acknowledge') && isConditional(offer);
+const answers = ({ line }: OfferedCommand): boolean => line.startsWith('gdf approve');
+const declines = ({ line }: OfferedCommand): boolean => line.includes('--decline');
 
 /**
  * The purpose of each command, when an operator runs it, and whether it must end an outage. Other commands are never
  * run.
  */
 const purposes: readonly (readonly [
-  isIt: (offer: Offered) => boolean,
-  when: (known: Known) => boolean,
+  isIt: (offer: OfferedCommand) => boolean,
+  when: (known: OperatorFacts) => boolean,
   endsOutage?: true,
 ])[] = [
   [(offer) => isRehearsal(offer) || endsCooldown(offer), () => true],
@@ -95,12 +96,12 @@ export interface Reader {
 }
 
 /** The on-call engineer for one datastore or cache. */
-export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
+export const createReader = (recording: Recording, gdf: Gdf): Reader => {
   const { stage, story } = recording;
   const type = async (line: string): Promise<Command> => {
     const at = stage.now();
     const { status, ...printed } = await gdf.run(line);
-    return { line, at, endedAt: stage.now(), status, result: printed.result, ...told(printed) };
+    return { line, at, endedAt: stage.now(), status, result: printed.result, ...wrapOutput(printed) };
   };
   const run: Reader['run'] = async (line, more) => {
     const command = { ...(await type(line)), ...more };
@@ -128,7 +129,7 @@ export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
     }
     if (isRestartStuck(page)) {
       // The on-call engineer does not peer VPCs.
-      const isUnpeered = faultsIn(story, stage.now(), stage.now()).some((fault) => isA(fault, 'unpeered'));
+      const isUnpeered = faultsBetween(story, stage.now(), stage.now()).some((fault) => isA(fault, 'unpeered'));
       if (isUnpeered && warnsOfPath(page)) return false;
       tell(page, 'repairs the service, and restarts it');
       return repairService(stage, page.region).then(() => true);
@@ -136,11 +137,12 @@ export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
     for (const offer of offersToGdf(page)) {
       // This is not a rollback, so the operator chooses the latest backup.
       const line = isToChoose(offer) ? offer.line.replace(' --dry-run', '') : offer.line;
-      const known = { ...knownOf(recording, { page, line }), onCall };
+      const known = { ...gatherFacts(recording, { page, line }), onCall };
       const [purpose, , endsOutage] = purposes.find(([isIt, when]) => isIt({ ...offer, page }) && when(known)) ?? [];
       if (!purpose) continue;
       if (isToChoose(offer) && !known.isGoing) continue;
-      if (isToChoose(offer) || isToReplace(offer)) await deleteCluster(recording, inTheWay(recording, page, line));
+      if (isToChoose(offer) || isToReplace(offer))
+        await deleteCluster(recording, findBlockingCluster(recording, page, line));
       for (const { region = '', id } of statesBadRestore(page) ? deletionsIn(page) : [])
         await deleteCluster(recording, { region, id });
       tell(page, line);
@@ -166,7 +168,7 @@ const carryOut = async (recording: Recording, run: Reader['run'], line: string):
   let last = await run(line);
   const isHeld = (): boolean => last.status !== 0 && hasCreatedCluster(last);
   if (last.status !== 0 && !isHeld() && deletionsIn(last).some(({ region }) => region === regionIn(line))) {
-    await deleteCluster(recording, inTheWay(recording, last, line));
+    await deleteCluster(recording, findBlockingCluster(recording, last, line));
     last = await run(line);
   }
   const moving = restoresIn(last).find((each) => each.includes('--existing'));
@@ -178,11 +180,11 @@ const carryOut = async (recording: Recording, run: Reader['run'], line: string):
 const correctSecret = ({ stage, story }: Recording, answer: Command): void => {
   const lately = story.events.filter(({ at }) => at > stage.now() - 12 * MINUTE_MS);
   const region = staleSecretIn(answer) ?? lately.find((event) => isA(event, 'staleSecret'))?.region;
-  if (region && story.isCache) storeLogin(stage, region);
+  if (region && story.isCache) storeCredentials(stage, region);
 };
 
 /** The cluster that a page or gdf says to delete in the command's Region, or otherwise that Region's cluster. */
-const inTheWay = ({ stage }: Recording, advice: Told, line: string): ClusterRef => {
+const findBlockingCluster = ({ stage }: Recording, advice: ProductOutput, line: string): ClusterRef => {
   const region = regionIn(line) ?? '';
   const id = deletionsIn(advice).find((each) => each.region === region)?.id;
   return stage.caches.clusterIn(id === undefined ? region : { region, id });
@@ -202,13 +204,13 @@ const deleteCluster = async ({ stage, story }: Recording, cluster: ClusterRef): 
 
 const regionIn = (line: string): string | undefined => /--region (\S+)/.exec(line)?.[1];
 
-const knownOf = (
+const gatherFacts = (
   { stage: { see, now, elasticache, caches }, story }: Recording,
   { page, line }: { page: SeenPage; line: string },
 ) => {
   const region = regionIn(line);
   const { down = [], writer, cluster, contents } = story.looks.at(-1) ?? {};
-  const running = see.executions(region).filter(isAtWork);
+  const running = see.executions(region).filter(isActiveExecution);
   const machine = story.isCache ? ':restore:' : ':failover:';
   return {
     isDown: down.includes('the parameters'),

@@ -1,6 +1,6 @@
-import { originIn } from '../../functions/aws/kinds/description.ts';
-import { testClusterOf } from '../../functions/contract/backup-clusters.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { parseClusterDescription } from '../../functions/aws/kinds/description.ts';
+import { getTestClusterId } from '../../functions/contract/backup-clusters.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import { proofKey } from '../../functions/contract/kinds.ts';
@@ -9,34 +9,40 @@ import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { isPausing } from '../../functions/paging/lead/game-day.ts';
 import { compareEpochs, highestEpoch, parseEpoch, sameEpoch } from '../../functions/shared/epoch.ts';
-import { highestOf, targetOf } from '../../functions/state/published-parameter.ts';
+import { getTargetHost, withHighestEpoch } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
-import { isOurs } from '../../sandbox/checkers/reading/entries.ts';
+import { isFromProduct } from '../../sandbox/checkers/reading/entries.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Site } from '../stage/clusters.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
-import { type Answers, abilitiesOf } from './answers.ts';
-import { type Contents, contentsOf, engineOf, isWiped } from './contents.ts';
+import { type Answers, deriveAbilities } from './answers.ts';
+import { type Contents, isWiped, readClusterContents, readEngine } from './contents.ts';
 import type { Event } from './events.ts';
-import { mendFalseEpoch } from './false-epoch.ts';
-import { Applications, confinementOf, highestLead, type Lead, leadIn } from './followers.ts';
+import { repairFalseEpoch } from './false-epoch.ts';
+import {
+  Applications,
+  type EpochTarget,
+  findHighestTarget,
+  findIsolatedHome,
+  readParameterTarget,
+} from './followers.ts';
 import { Ledger } from './ledger.ts';
-import { alertOf, isOfServices } from './pager.ts';
+import { isAboutServices, parseAlert } from './pager.ts';
 import { isServerless, originalOf } from './plots.ts';
 import { listedIn } from './readings/pages.ts';
-import type { Told } from './readings/reading.ts';
+import type { ProductOutput } from './readings/reading.ts';
 import { sentAlert, sentPage } from './sent.ts';
-import { servicesNow } from './services.ts';
+import { snapshotServices } from './services.ts';
 import { concerns } from './share.ts';
 import {
   type Group,
-  lookEveryMs,
   MINUTE_MS,
   type SeenAlert,
   type SeenPage,
   type Snapshot,
   type Story,
+  snapshotEveryMs,
 } from './story.ts';
 import type { Wires } from './world.ts';
 
@@ -52,7 +58,7 @@ export interface Recording {
 }
 
 /** Whether an execution is running and may change something. */
-export const isAtWork = ({ status, name }: { readonly status: string; readonly name: string }): boolean =>
+export const isActiveExecution = ({ status, name }: { readonly status: string; readonly name: string }): boolean =>
   status === 'RUNNING' && !isGdfDryRun(name);
 
 /** Records what happens to a stage's datastore or cache until `stop` is called. */
@@ -70,8 +76,8 @@ export const record = (
     ...{ emptiedAt: {}, byPeople: new Set(), problems: [], lost: [], serviceAlerts: [] },
     deployment: stage.config.name,
     hasSpares: stage.caches.clusters.length > regions.length,
-    serverless: isServerless(stage) ? abilitiesOf(answers) : undefined,
-    confinedTo: original === undefined ? confinementOf(stage) : undefined,
+    serverless: isServerless(stage) ? deriveAbilities(answers) : undefined,
+    confinedTo: original === undefined ? findIsolatedHome(stage) : undefined,
     ...{ isCopy: original !== undefined, members, restored: [], tasks: [] },
   };
   return original === undefined
@@ -86,11 +92,11 @@ const recordCopy = (stage: Stage, { story, wires }: News, original: Stage): Reco
     story.looks.push({
       ...{ at: now(), writer, contents: heldBy(original, writer), isPartitioned: see.isPartitioned() },
       ...{ taking: [], byDns: [], keys: {}, canTell: true, down: [], informed: [], astray: [] },
-      hasRefuge: regions.some((region) => !see.isDark(region) && isRefuge(stage, region)),
+      hasRefuge: regions.some((region) => !see.isUnreachable(region) && isRecoveryRegion(stage, region)),
     });
-    stage.after(lookEveryMs, look);
+    stage.after(snapshotEveryMs, look);
   };
-  const stop = stage.history.follow((entry) => noteNews(stage, { story, wires }, entry));
+  const stop = stage.history.follow((entry) => recordUpdates(stage, { story, wires }, entry));
   look();
   return { stage, story, stop, inUse: () => stage.primary };
 };
@@ -104,14 +110,14 @@ const recordClients = (stage: Stage, story: Story, wires: Wires): Recording => {
   let isOver = false;
   const look = (): void => {
     const before = story.looks.at(-1);
-    mendFalseEpoch(stage, story, [clients, ...applications]);
+    repairFalseEpoch(stage, story, [clients, ...applications]);
     for (const each of applications) each.look();
     const snapshot = snapshotOf(stage, { story, applications, ...clients.look() });
     story.looks.push(snapshot);
     ledger.follow(snapshot.cluster, now());
-    for (const each of applications) letWrite(stage, story, each);
+    for (const each of applications) writeFromApplications(stage, story, each);
     if (story.isCache) useCache(stage, { story, before, snapshot });
-    if (!isOver) stage.after(lookEveryMs, look);
+    if (!isOver) stage.after(snapshotEveryMs, look);
   };
   const unfollow = history.follow((entry) => note(stage, { story, wires, ledger }, entry));
   look();
@@ -135,11 +141,11 @@ const ASIDE = 'aside';
 /**
  * One write represents all of a Region's applications that use the same cache, and is not added to the stage's writes.
  */
-const letWrite = (stage: Stage, story: Story, applications: Applications): void => {
+const writeFromApplications = (stage: Stage, story: Story, applications: Applications): void => {
   const { region, byParameters } = applications;
   const lately = story.writes
     .slice(-10)
-    .filter(({ from, at }) => from === region && at > stage.now() - lookEveryMs / 2);
+    .filter(({ from, at }) => from === region && at > stage.now() - snapshotEveryMs / 2);
   for (const to of applications.targets()) {
     if (story.isCache ? to.id === story.looks.at(-1)?.cluster : lately.some(({ cluster }) => cluster === to.id))
       continue;
@@ -157,23 +163,24 @@ const letWrite = (stage: Stage, story: Story, applications: Applications): void 
 const clientsOf = (stage: Stage) => {
   const { regions, see, caches } = stage;
   const last = new Map<string, PublishedEndpoint>();
-  let remembered: Lead | undefined;
+  let remembered: EpochTarget | undefined;
   let announced: Epoch | undefined;
   const look = () => {
-    const alive = regions.filter((region) => !see.isDark(region));
+    const alive = regions.filter((region) => !see.isUnreachable(region));
     for (const region of alive) {
       const parameter = see.published(region);
       if (parameter) last.set(region, parameter);
     }
-    const highest = highestOf([...last.values()]);
+    const highest = withHighestEpoch([...last.values()]);
     announced = highestEpoch([announced, ...alive.map((region) => parseEpoch(see.announced(region) ?? ''))]);
-    const ledTo = (parameter: PublishedEndpoint | undefined) => see.clusterAt(parameter && targetOf(parameter));
-    remembered = highestLead([remembered, ...alive.map((region) => leadIn(stage, region))]);
+    const resolveTarget = (parameter: PublishedEndpoint | undefined) =>
+      see.clusterAt(parameter && getTargetHost(parameter));
+    remembered = findHighestTarget([remembered, ...alive.map((region) => readParameterTarget(stage, region))]);
     const isBehind = highest && remembered.epoch && compareEpochs(highest.epoch, remembered.epoch) < 0;
-    const inUse = isBehind ? remembered.cluster : ledTo(highest);
+    const inUse = isBehind ? remembered.cluster : resolveTarget(highest);
     const led = new Map<Group, ClusterRef | undefined>([
       ['the parameters', inUse],
-      ...alive.map((region) => [`the parameter in ${region}`, ledTo(last.get(region))] as const),
+      ...alive.map((region) => [`the parameter in ${region}`, resolveTarget(last.get(region))] as const),
       ...(hasDns(stage) ? [['DNS', see.clusterAt(stage.flag.leadsTo())] as const] : []),
       ...(announced ? [['the key', caches.clusterIn(announced.region)] as const] : []),
     ]);
@@ -207,24 +214,27 @@ const snapshotOf = (
   return {
     ...{ at: stage.now(), writer, cluster: cluster?.id },
     byDns: byDns.map((to) => (to === cluster || to?.region !== writer ? to?.region : undefined)),
-    taking: [...new Set(stage.caches.clusters.filter(see.takesWrites).map(({ region }) => region))],
+    taking: [...new Set(stage.caches.clusters.filter(see.acceptsWrites).map(({ region }) => region))],
     keys: Object.fromEntries(regions.map((region) => [region, stage.caches.keys(region)])),
     ...(story.isCache && {
       contents: heldBy(stage, cluster),
       restoring: restoringIn(stage),
-      runs: engineOf(stage, cluster),
+      runs: readEngine(stage, cluster),
     }),
     isPaused: writer !== undefined && see.isPaused(writer),
-    canTell: !regions.every(see.isDark),
+    canTell: !regions.every(see.isUnreachable),
     down: [...led].flatMap(([group, to]) => (to && serves(to) ? [] : [group])),
     informed: applications.flatMap((each) => (cluster && each.couldKnow(cluster) ? each.region : [])),
     astray: cluster ? applications.flatMap((each) => each.astray(cluster)) : [],
     isOutOfReach: applications.some(
-      (each) => each.region === story.confinedTo && !see.isDark(each.region) && !each.hasPathTo(writer ?? each.region),
+      (each) =>
+        each.region === story.confinedTo && !see.isUnreachable(each.region) && !each.hasPathTo(writer ?? each.region),
     ),
     isPartitioned: see.isPartitioned(),
-    services: servicesNow(stage, inUse),
-    hasRefuge: regions.some((region) => region !== writer && !see.isDark(region) && isRefuge(stage, region)),
+    services: snapshotServices(stage, inUse),
+    hasRefuge: regions.some(
+      (region) => region !== writer && !see.isUnreachable(region) && isRecoveryRegion(stage, region),
+    ),
   };
 };
 
@@ -236,28 +246,29 @@ const lastInUse = (stage: Stage, story: Story): ClusterRef | undefined => {
   const { at = 0, cluster } = story.looks.at(-1) ?? {};
   const { entries } = stage.history;
   const published = entries.slice(entries.findLastIndex((entry) => entry.at < at) + 1).flatMap((entry) => {
-    if (entry.kind !== 'effect' || entry.name !== 'ssm:PutParameter' || !isOurs(entry)) return [];
+    if (entry.kind !== 'effect' || entry.name !== 'ssm:PutParameter' || !isFromProduct(entry)) return [];
     const { data } = PublishedEndpoint.safeParse(parseJson(String(entry.detail?.value)));
     return data?.datastore === story.name && data.primaryRegion === entry.region ? data : [];
   });
-  const moved = highestOf(published);
-  return moved ? stage.see.clusterAt(targetOf(moved)) : clusterNamed(stage, cluster);
+  const moved = withHighestEpoch(published);
+  return moved ? stage.see.clusterAt(getTargetHost(moved)) : clusterNamed(stage, cluster);
 };
 
 const heldBy = (stage: Stage, site: Site | undefined): Contents | undefined => {
   if (site === undefined) return undefined;
   const { see, caches, elasticache } = stage;
   const cluster = caches.clusterIn(site);
-  const answers = !see.isDark(cluster.region) && see.takesWrites(cluster) && elasticache.status(cluster) !== 'deleting';
-  return answers ? contentsOf(stage, cluster) : undefined;
+  const answers =
+    !see.isUnreachable(cluster.region) && see.acceptsWrites(cluster) && elasticache.status(cluster) !== 'deleting';
+  return answers ? readClusterContents(stage, cluster) : undefined;
 };
 
 const restoringIn = ({ see, caches, elasticache, datastore }: Stage): string | undefined =>
   caches.clusters.find(
     (cluster) =>
-      !see.isDark(cluster.region) &&
+      !see.isUnreachable(cluster.region) &&
       elasticache.status(cluster) === 'creating' &&
-      see.executions(cluster.region).some((run) => isAtWork(run) && run.arn.includes(`restore:${datastore}`)),
+      see.executions(cluster.region).some((run) => isActiveExecution(run) && run.arn.includes(`restore:${datastore}`)),
   )?.region;
 
 /**
@@ -268,14 +279,14 @@ const writerOf = ({ regions, see, elasticache }: Stage, { looks }: Story): strin
   const hasLeft = (region: string) =>
     !elasticache.truth(elasticache.id)?.members.some((each) => each.region === region);
   const isPublished = (region: string, parameter = see.published(region)) =>
-    parameter?.separated && see.clusterAt(targetOf(parameter))?.region === region;
+    parameter?.separated && see.clusterAt(getTargetHost(parameter))?.region === region;
   const isInUse = (region: string) => looks.at(-1)?.writer === region || isPublished(region);
   return regions.find((region) => isInUse(region) && hasLeft(region)) ?? see.writer();
 };
 
-const isRefuge = ({ config, datastore, elasticache, caches, see }: Stage, region: string): boolean => {
+const isRecoveryRegion = ({ config, datastore, elasticache, caches, see }: Stage, region: string): boolean => {
   const cache = config.backups?.[datastore];
-  if (!cache) return !see.takesWrites(region);
+  if (!cache) return !see.acceptsWrites(region);
   return (
     cache.restore[region] !== undefined &&
     caches.clusters.some((each) => each.region === region && elasticache.status(each) === undefined)
@@ -308,39 +319,45 @@ interface News {
 }
 
 /** Records pages, runs and the clusters that restores create. */
-const noteNews = (stage: Stage, { story, wires }: News, entry: Entry): void => {
+const recordUpdates = (stage: Stage, { story, wires }: News, entry: Entry): void => {
   const { kind, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
   const page = kind === 'page' && sentPage(stage.config, wires.pages, entry);
-  if (page && isAbout(stage, page)) story.pages.push({ ...page, truth: truthIn(stage, story, region) });
-  const isAlert = kind === 'notice' && name === namesIn(stage.config).pagerTopic;
-  if (isAlert) noteAlert(stage, story, sentAlert(stage.config, wires.pages, entry));
-  if (isAlert && isOfServices(alertOf(entry))) story.serviceAlerts?.push(alertOf(entry));
+  if (page && isAbout(stage, page)) story.pages.push({ ...page, truth: getTrueState(stage, story, region) });
+  const isAlert = kind === 'notice' && name === deploymentNames(stage.config).pagerTopic;
+  if (isAlert) recordAlert(stage, story, sentAlert(stage.config, wires.pages, entry));
+  if (isAlert && isAboutServices(parseAlert(entry))) story.serviceAlerts?.push(parseAlert(entry));
   if (kind === 'execution' && of('execution').includes('-gdf-'))
     story.byPeople.add(stage.see.executions(region).find((each) => each.name === detail.execution)?.arn ?? '');
   const cluster = clusterNamed(stage, detail.cluster);
   if (name === 'elasticache:created' && cluster)
     story.restored.push({
-      ...{ at: entry.at, region, id: cluster.id, runs: engineOf(stage, cluster), ...contentsOf(stage, cluster) },
+      ...{
+        at: entry.at,
+        region,
+        id: cluster.id,
+        runs: readEngine(stage, cluster),
+        ...readClusterContents(stage, cluster),
+      },
       keys: stage.caches.keys(cluster),
-      isEmpty: originIn(stage.elasticache.cluster(cluster)?.description).backup === emptyOrigin,
+      isEmpty: parseClusterDescription(stage.elasticache.cluster(cluster)?.description).backup === emptyOrigin,
     });
-  noteProof(stage, { story, wires }, entry);
+  recordProof(stage, { story, wires }, entry);
 };
 
-const noteProof = ({ config }: Stage, { story, wires }: News, { at, name, region = '', detail }: Entry): void => {
+const recordProof = ({ config }: Stage, { story, wires }: News, { at, name, region = '', detail }: Entry): void => {
   const { serverless } = story;
   if (!serverless) return;
-  if (name === 'elasticache:created' && detail?.cluster === testClusterOf(config, story.name))
+  if (name === 'elasticache:created' && detail?.cluster === getTestClusterId(config, story.name))
     serverless.testedAt ??= at;
-  const proof = { bucket: namesIn(config).backupBucket(region), key: proofKey(story.name) };
+  const proof = { bucket: deploymentNames(config).backupBucket(region), key: proofKey(story.name) };
   if (name === 's3:PutObject' && wires.services.s3.read(proof)) serverless.provenAt ??= at;
 };
 
 const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: Ledger }, entry: Entry): void => {
   const { at, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
-  noteNews(stage, { story, wires }, entry);
+  recordUpdates(stage, { story, wires }, entry);
   const isOwn = clusterNamed(stage, detail.cluster) !== undefined;
   if (isOwn && isEmptying(entry)) {
     story.emptiedAt[of('cluster')] = at;
@@ -359,44 +376,44 @@ const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: 
     for (const each of story.promotions) if (each.to === region) each.until = Math.min(each.until, at);
 };
 
-const isAbout = ({ config, datastore: name }: Stage, sent: Told & Pick<SeenPage, 'subject'>): boolean =>
+const isAbout = ({ config, datastore: name }: Stage, sent: ProductOutput & Pick<SeenPage, 'subject'>): boolean =>
   listedIn(sent)?.includes(name) ?? concerns(String(sent.subject), { name, config });
 
 /**
  * A grouped incident belongs to the caches that it listed when it opened. A message that joins it does not notify
  * anyone.
  */
-const noteAlert = (stage: Stage, { alerts }: Story, alert: SeenAlert): void => {
+const recordAlert = (stage: Stage, { alerts }: Story, alert: SeenAlert): void => {
   const isSame = ({ key, region }: Pick<SeenAlert, 'key' | 'region'>): boolean =>
     key === alert.key && region === alert.region;
   const isOpenIn = (all: readonly Pick<SeenAlert, 'key' | 'region' | 'state'>[]): boolean =>
     (all.findLast(isSame)?.state ?? 'OK') !== 'OK';
-  const { pagerTopic } = namesIn(stage.config);
+  const { pagerTopic } = deploymentNames(stage.config);
   const earlier = () =>
     stage.history.entries
       .filter(({ kind, name, at }) => kind === 'notice' && name === pagerTopic && at < alert.at)
-      .map(alertOf);
+      .map(parseAlert);
   if (listedIn(alert) && isOpenIn(earlier()) ? isOpenIn(alerts) : isAbout(stage, alert)) alerts.push(alert);
 };
 
 /** A page about a loss may come this long after clients have left the cluster. */
-const RECENT_LOOKS = (3 * MINUTE_MS) / lookEveryMs;
+const RECENT_LOOKS = (3 * MINUTE_MS) / snapshotEveryMs;
 
-const truthIn = (stage: Stage, story: Story, region: string): SeenPage['truth'] => {
+const getTrueState = (stage: Stage, story: Story, region: string): SeenPage['truth'] => {
   const { see } = stage;
-  const running = see.executions().filter(isAtWork);
+  const running = see.executions().filter(isActiveExecution);
   const parameter = see.published(region);
-  const led = see.clusterAt(parameter && targetOf(parameter));
+  const led = see.clusterAt(parameter && getTargetHost(parameter));
   // Clients may have moved since the last snapshot.
   const used = [...story.looks.slice(-RECENT_LOOKS).map(({ cluster }) => cluster), led?.id];
   return {
     ...lossOf(stage, story, region),
     wholeLossMs: lossOf(stage, { ...story, emptiedAt: {} }, region).lossMs,
     running: running.map(({ arn }) => arn),
-    dark: stage.regions.filter(see.isDark),
+    dark: stage.regions.filter(see.isUnreachable),
     keys: stage.caches.keys(region),
-    isBehind: !sameEpoch(parameter?.epoch, highestOf(stage.regions.map(see.published))?.epoch),
-    leadsRight: led !== undefined && see.takesWrites(led),
+    isBehind: !sameEpoch(parameter?.epoch, withHighestEpoch(stage.regions.map(see.published))?.epoch),
+    leadsRight: led !== undefined && see.acceptsWrites(led),
     isUnharmed: used.every((cluster = '') => story.emptiedAt[cluster] === undefined),
   };
 };
@@ -418,12 +435,12 @@ const lossOf = (
   if (promotedAt < (emptiedAt[caches.clusterIn(region).id] ?? 0)) return { lossMs: 0, idleMs: 0 };
   // A reverted promotion makes the old primary the writer again without another promotion.
   const awayAt = looks.findLast(({ at, writer }) => at < last.at && writer !== old)?.at ?? 0;
-  const since = awayAt + lookEveryMs;
+  const since = awayAt + snapshotEveryMs;
   const theirs = writes.filter(({ by, at }) => by === old && at > Math.max(since, emptiedAt[last.cluster ?? ''] ?? 0));
   const lost = theirs.find(({ tag }) => !see.holds(region, tag));
   const times = lost ? theirs.slice(theirs.indexOf(lost)).map(({ at }) => at) : [];
   const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
-  return { lossMs: sum(gaps), idleMs: sum(gaps.filter((ms) => ms > lookEveryMs)) };
+  return { lossMs: sum(gaps), idleMs: sum(gaps.filter((ms) => ms > snapshotEveryMs)) };
 };
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);

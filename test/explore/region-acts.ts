@@ -38,7 +38,7 @@ export const emptyAll = person(
   ({ after }, _, { allCaches }) => after(0, () => allCaches.run('gdf restore --all --empty')),
 );
 
-export const goHome = person(1, 'people move all caches home', ({ after, primary }, _, { allCaches }) =>
+export const failBackAll = person(1, 'people move all caches home', ({ after, primary }, _, { allCaches }) =>
   after(0, () => allCaches.run(`gdf restore --all --fresh --region ${primary}`)),
 );
 
@@ -56,4 +56,11 @@ export const pagingFaults: readonly Act[] = [
   ...acts.filter(({ name }) => /^(DynamoDB of|the item incident of|the journal in) /.test(name)),
 ];
 
-export const regionActs: readonly Act[] = [...ctrlCActs, restoreAll, restoreByName, emptyAll, goHome, ...pagingFaults];
+export const regionActs: readonly Act[] = [
+  ...ctrlCActs,
+  restoreAll,
+  restoreByName,
+  emptyAll,
+  failBackAll,
+  ...pagingFaults,
+];

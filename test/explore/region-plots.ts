@@ -2,7 +2,7 @@ import type { Config } from '../../functions/contract/config.ts';
 import { oneOf } from '../simulation/dice.ts';
 import type { Act } from './act.ts';
 import { actNamed, cacheActs, cachesWithClients, losses } from './plots.ts';
-import { ctrlCActs, emptyAll, goHome, pagingFaults, restoreAll, restoreByName } from './region-acts.ts';
+import { ctrlCActs, emptyAll, failBackAll, pagingFaults, restoreAll, restoreByName } from './region-acts.ts';
 import { interruptionActs } from './restore-acts.ts';
 import type { Chapter, Step } from './sequence.ts';
 
@@ -21,7 +21,7 @@ const dead = [actNamed('the cache of @ is down')];
 
 /** A Region with several caches goes down. The operator may then fail back, or a Region may go down again. */
 export const lostRegionChapters = (draw: Draw): readonly Chapter[] => {
-  const sequels = [[], [], [homecoming], [homecoming], [loss]];
+  const sequels = [[], [], [failback], [failback], [loss]];
   return [loss, ...oneOf(sequels, draw.dice)].map((chapter) => chapter(draw));
 };
 
@@ -60,12 +60,12 @@ const loss = (draw: Draw): Chapter => {
   };
 };
 
-const homecoming = (draw: Draw): Chapter => {
+const failback = (draw: Draw): Chapter => {
   const { dice } = draw;
   return {
     steps: [
       ...(dice() < 0.5 ? [stepAt(draw, ctrlCActs)] : []),
-      stepAt(draw, [goHome], { minute: 0.5 }),
+      stepAt(draw, [failBackAll], { minute: 0.5 }),
       ...(dice() < 0.3
         ? [
             stepAt(draw, oneOf([interruptionActs, losses], dice), {

@@ -1,4 +1,4 @@
-import { targetOf } from '../../functions/state/published-parameter.ts';
+import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import { interruptions, interruptRestore, wordsOf } from '../stage/actors/interruptions.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -10,13 +10,13 @@ import { MINUTE_MS } from './story.ts';
 /** Operator actions on a Region's two clusters, and faults that affect a restore. */
 
 /** Returns the Region's other cluster, as opposed to the one that `@` stands for. */
-const besideIn = ({ caches }: Stage, region: string): ClusterRef | undefined =>
+const getOtherCluster = ({ caches }: Stage, region: string): ClusterRef | undefined =>
   caches.clusters.find((each) => each.region === region && each !== caches.clusterIn(region));
 
 const moveBeside =
   (options: string): Act['begin'] =>
   (stage, region, { carryOut }) => {
-    const cluster = besideIn(stage, region);
+    const cluster = getOtherCluster(stage, region);
     // Only gdf's own comparison prevents a move to a dead cluster, and `--accept` overrides it.
     if (cluster && (options === '--existing' || stage.see.serves(cluster)))
       carryOut(`gdf restore ${stage.datastore} ${options} --cluster-id ${cluster.id} --region ${region}`);
@@ -46,7 +46,7 @@ export const deleteUnnamed: Act['begin'] = async ({ people, see, regions, caches
   const named = regions
     .flatMap((each) => see.published(each) ?? [])
     .filter(({ primaryRegion }) => primaryRegion === region)
-    .map((parameter) => see.clusterAt(targetOf(parameter)));
+    .map((parameter) => see.clusterAt(getTargetHost(parameter)));
   if (named.includes(undefined)) return;
   for (const cluster of caches.clusters)
     if (cluster.region === region && !named.includes(cluster) && elasticache.status(cluster))

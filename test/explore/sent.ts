@@ -1,13 +1,13 @@
-import { plainForm } from '../../functions/aws/page-forms.ts';
+import { formatPlain } from '../../functions/aws/page-formats.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import type { Page } from '../../functions/contract/page.ts';
-import { incidentsOf } from '../../functions/paging/incidents.ts';
+import { getPageIncidents } from '../../functions/paging/incidents.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { renderPage } from '../../functions/paging/pages/page.ts';
 import type { Entry } from '../../sandbox/history.ts';
-import { alertOf } from './pager.ts';
-import { isOfCloudWatch } from './readings/pages.ts';
-import { told } from './readings/reading.ts';
+import { parseAlert } from './pager.ts';
+import { isFromCloudWatch } from './readings/pages.ts';
+import { wrapOutput } from './readings/reading.ts';
 import type { SeenAlert, SeenPage } from './story.ts';
 
 /**
@@ -18,21 +18,27 @@ export const sentPage = (config: Config, made: readonly Page[], entry: Entry): O
   const { at, region = '', detail = {} } = entry;
   const [subject, message] = [String(detail.subject), String(detail.message)];
   const isPrintedFrom = (page: Page): boolean => {
-    const { Subject, Message } = plainForm(renderPage(page, config));
+    const { Subject, Message } = formatPlain(renderPage(page, config));
     return Subject === subject && Message === message;
   };
-  const isOfFunction = !isOfCloudWatch(subject) && !isOfWorkflow(subject);
-  const page = isOfFunction ? made.findLast(isPrintedFrom) : undefined;
-  if (!page && isOfFunction) throw new Error(`no function has made the page "${subject}"`);
-  return { at, region, subject, message, ...told({ subject, text: message, page: page && composePage(page, config) }) };
+  const isFromFunction = !isFromCloudWatch(subject) && !isFromWorkflow(subject);
+  const page = isFromFunction ? made.findLast(isPrintedFrom) : undefined;
+  if (!page && isFromFunction) throw new Error(`no function has made the page "${subject}"`);
+  return {
+    at,
+    region,
+    subject,
+    message,
+    ...wrapOutput({ subject, text: message, page: page && composePage(page, config) }),
+  };
 };
 
 /** The `Untold` state sends its own page if the closing function fails. */
-const isOfWorkflow = (subject: string): boolean => subject.endsWith('ended, and could not tell how');
+const isFromWorkflow = (subject: string): boolean => subject.endsWith('ended, and could not tell how');
 
 /** A message to the pager, with the page that opens its incident. */
 export const sentAlert = (config: Config, made: readonly Page[], entry: Entry): SeenAlert => {
-  const { text, ...alert } = alertOf(entry);
-  const page = made.findLast((each) => incidentsOf(each).opens?.key === alert.key);
-  return { ...alert, ...told({ text, page: page && composePage(page, config) }) };
+  const { text, ...alert } = parseAlert(entry);
+  const page = made.findLast((each) => getPageIncidents(each).opens?.key === alert.key);
+  return { ...alert, ...wrapOutput({ text, page: page && composePage(page, config) }) };
 };

@@ -3,7 +3,7 @@ import { hasServices } from '../../functions/contract/ecs-services.ts';
 import { diceFor, oneOf } from '../simulation/dice.ts';
 import type { Act } from './act.ts';
 import { acts, type Moment, moments, outages, takeoverActs } from './acts.ts';
-import { type Answers, answersOf } from './answers.ts';
+import { type Answers, drawAnswers } from './answers.ts';
 import {
   cachePlots,
   copyPlots,
@@ -15,9 +15,8 @@ import {
 import { hardMoves, lastResort } from './moves.ts';
 import { endpointActs, plainActs } from './parameter-acts.ts';
 import {
-  ailments,
   cacheActs,
-  chores,
+  degradations,
   hasGameDays,
   hasSeveralCaches,
   hasSpares,
@@ -26,6 +25,7 @@ import {
   losses,
   originalOf,
   outageDay,
+  routineActs,
 } from './plots.ts';
 import { lostRegionChapters } from './region-plots.ts';
 import { interruptionActs } from './restore-acts.ts';
@@ -84,10 +84,10 @@ export interface Sequence extends Chapter {
 const delays = [0, 1, 5, 20, 60, 90, 120, 180, 300, 600, 900];
 
 /** The same seed makes the same sequence, as long as the tables of acts are the same. */
-export const sequenceOf = (seed: number, config: Config): Sequence => {
+export const generateSequence = (seed: number, config: Config): Sequence => {
   // Most stories give each function its own role, so that a step that lacks a permission is denied.
   const layout = diceFor(seed, 'compact')() < 0.3 ? { compact: true as const } : {};
-  const plain = { ...plainSequenceOf(config, diceFor(seed, 'explore')), ...layout };
+  const plain = { ...generatePlainSequence(config, diceFor(seed, 'explore')), ...layout };
   const grouped = withGrouping(plain, { config, dice: diceFor(seed, 'grouping') });
   const edited = withEdit(grouped, { config, dice: diceFor(seed, 'edits') });
   const sequence = withServerless(edited, { config, dice: diceFor(seed, 'serverless') });
@@ -134,7 +134,7 @@ const withServerless = (sequence: Sequence, { config, dice }: Pick<Setting, 'con
   const datastore = Object.keys({ ...config.backups }).find((name) => isServerless({ config, datastore: name }));
   if (datastore === undefined) return sequence;
   const tests = dice() < 0.5 ? [{ steps: stepsFor(datastore, restoreTest), lastsMinutes: 3 }] : [];
-  return { ...sequence, answers: answersOf(dice), before: [...tests, ...(sequence.before ?? [])] };
+  return { ...sequence, answers: drawAnswers(dice), before: [...tests, ...(sequence.before ?? [])] };
 };
 
 /** Each chapter gets up to three more steps. Most of them wait for a rollout or are active when it begins. */
@@ -172,14 +172,14 @@ const ownersStep = (of: string, { config, dice }: Pick<Setting, 'config' | 'dice
     : { ...step, minutes, after: 'the beginning', seconds: 0 };
 };
 
-const plainSequenceOf = (config: Config, dice: () => number): Sequence => {
+const generatePlainSequence = (config: Config, dice: () => number): Sequence => {
   const subjects = Object.keys({ ...config.datastores, ...config.backups });
   const favourite = oneOf(subjects, dice);
   const isOfDatastore = isDatastore({ config, datastore: favourite });
   const lacksDns = !hasTakeover(config, favourite) && dice() < 0.5;
   const separates = isOfDatastore && dice() < 0.1;
   const chapters = Array.from({ length: oneOf([2, 3, 3], dice) }, () =>
-    episodeOf({ config, dice, lacksDns, datastore: dice() < 0.75 ? favourite : oneOf(subjects, dice) }),
+    generateEpisode({ config, dice, lacksDns, datastore: dice() < 0.75 ? favourite : oneOf(subjects, dice) }),
   ).flat();
   // Nobody rebuilds the Global Datastore in a story, so a separation comes last.
   if (separates)
@@ -215,12 +215,12 @@ interface Setting {
  * Either one chapter, or a chapter that affects backed-up data or a restore, optionally followed by an outage that
  * tests the backups.
  */
-const episodeOf = (setting: Setting): readonly Chapter[] => {
+const generateEpisode = (setting: Setting): readonly Chapter[] => {
   const { datastore, dice } = setting;
   const original = originalOf(setting);
   // A copy shares its datastore's clusters and clients.
   const ofClients = { ...setting, datastore: original ?? datastore };
-  if (isDatastore(setting) || dice() < (hasSpares(setting) ? 0.35 : 0.5)) return [chapterOf(ofClients)];
+  if (isDatastore(setting) || dice() < (hasSpares(setting) ? 0.35 : 0.5)) return [generateChapter(ofClients)];
   const first = !original && dice() < 0.3 ? interruptedOf(setting) : plottedOf(setting);
   const besides = dice() < 0.4 ? [stepOf(original ? outages : cacheActs, ofClients)] : [];
   const loss: Step = { ...stepOf(losses, ofClients), region: 0, after: 'the beginning', seconds: 0, minutes: 0 };
@@ -240,20 +240,20 @@ const plottedOf = (setting: Setting): Chapter => {
 /** A step of a restore dies. The chapter leaves time for a second restore. */
 const interruptedOf = (setting: Setting): Chapter => {
   const { minute, steps } = oneOf(hasSpares(setting) ? interruptedSparePlots : interruptedPlots, setting.dice);
-  const death: Step = {
+  const crash: Step = {
     ...stepOf(interruptionActs, setting),
     after: 'the beginning',
     seconds: minute * 60,
     minutes: 0,
   };
-  return { steps: [death, ...steps], lastsMinutes: 25 };
+  return { steps: [crash, ...steps], lastsMinutes: 25 };
 };
 
 /**
  * Draws an outage, a difficult cutover, one or two lasting degradations, a routine day, a game day with an outage, or
  * up to six random steps with nobody on call.
  */
-const chapterOf = (setting: Setting): Chapter => {
+const generateChapter = (setting: Setting): Chapter => {
   const { config, datastore, dice } = setting;
   const small = isDatastore(setting) ? [...acts, ...(hasTakeover(config, datastore) ? takeoverActs : [])] : cacheActs;
   const some = (count: number): Step[] => Array.from({ length: count }, () => stepOf(small, setting));
@@ -285,13 +285,13 @@ const chapterOf = (setting: Setting): Chapter => {
     }
     case 'ailment': {
       const steps = oneOf([[0], [0, 120]], dice).map((seconds) =>
-        first(ailments, { region: oneOf([0, standby, standby, standby], dice), seconds, minutes: 'lasting' }),
+        first(degradations, { region: oneOf([0, standby, standby, standby], dice), seconds, minutes: 'lasting' }),
       );
       return { steps: [...steps, ...besides], lastsMinutes: oneOf([5, 20], dice), onCall };
     }
     case 'chores': {
       const region = () => oneOf([0, standby, standby], dice);
-      const steps = [0, 420].map((seconds) => first(chores, { region: region(), seconds }));
+      const steps = [0, 420].map((seconds) => first(routineActs, { region: region(), seconds }));
       return { steps: [...steps, ...besides], lastsMinutes: 8, onCall };
     }
     case 'muddle':

@@ -1,8 +1,8 @@
 import {
+  defaultServiceSettings,
   failingTask,
   type RunTask,
   type ServiceSettings,
-  usualSettings,
 } from '../../sandbox/aws/services/ecs/model.ts';
 import type { Fault } from '../../sandbox/faults.ts';
 import { hostVariable } from '../../sandbox/world/ecs-services.ts';
@@ -14,13 +14,13 @@ import { MINUTE_MS } from './story.ts';
 
 /** Acts that affect a Region's ECS service or the function that restarts it. */
 
-const { desiredCount, deploymentConfiguration, runTask } = usualSettings;
-const sound = { desiredCount, deploymentConfiguration, runTask };
+const { desiredCount, deploymentConfiguration, runTask } = defaultServiceSettings;
+const healthySettings = { desiredCount, deploymentConfiguration, runTask };
 
 /** The operator's response to a page about a stuck restart. */
 export const repairService = async (stage: Stage, region: string): Promise<void> => {
   const { ecs } = stage;
-  ecs.change(ecs.web(region), sound);
+  ecs.change(ecs.web(region), healthySettings);
   if (hasFixedHost(stage, region)) ecs.undoRevert(region);
   else await ecs.redeploy(region);
 };
@@ -31,18 +31,21 @@ const hasFixedHost = ({ ecs }: Stage, region: string): boolean =>
 
 /** Ending the fault does not reset the settings of other acts. */
 const having =
-  (settings: Partial<Pick<ServiceSettings, keyof typeof sound>>) =>
+  (settings: Partial<Pick<ServiceSettings, keyof typeof healthySettings>>) =>
   ({ ecs }: Stage, region: string): (() => void) => {
     ecs.change(ecs.web(region), settings);
     return () =>
-      ecs.change(ecs.web(region), Object.fromEntries(Object.entries(sound).filter(([name]) => name in settings)));
+      ecs.change(
+        ecs.web(region),
+        Object.fromEntries(Object.entries(healthySettings).filter(([name]) => name in settings)),
+      );
   };
 
 const revertedTo =
   (hostOf: (stage: Stage, region: string) => string | undefined): Act['begin'] =>
   (stage, region) => {
     const host = hostOf(stage, region);
-    if (host === undefined || stage.see.isDark(region)) return undefined;
+    if (host === undefined || stage.see.isUnreachable(region)) return undefined;
     stage.ecs.revert(region, host);
     return () => hasFixedHost(stage, region) && stage.ecs.undoRevert(region);
   };
@@ -103,5 +106,5 @@ export const serviceActs: readonly Act[] = [
     return () => functions.setSchedule(region, 'Restart', true);
   }),
   fault(1, 'the note of Restart in @ is lost', ({ ecs }, region) => ecs.forgetNote(region)),
-  routine(3, 'people ship a release in @', ({ ecs, see }, region) => see.isDark(region) || ecs.redeploy(region)),
+  routine(3, 'people ship a release in @', ({ ecs, see }, region) => see.isUnreachable(region) || ecs.redeploy(region)),
 ];

@@ -1,11 +1,11 @@
 import { hasServices } from '../../functions/contract/ecs-services.ts';
-import { targetOf } from '../../functions/state/published-parameter.ts';
+import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
 
 /** A snapshot of a live Region's ECS service, which is treated as another client of a datastore or cache. */
-export interface ServiceLook {
+export interface ServiceSnapshot {
   readonly region: string;
   /** The distinct hosts that its tasks use. */
   readonly hosts: readonly string[];
@@ -23,12 +23,12 @@ export interface ServiceLook {
   readonly rollout: 'failed' | 'running' | 'ended';
 }
 
-export const servicesNow = (stage: Stage, inUse: ClusterRef | undefined): readonly ServiceLook[] => {
+export const snapshotServices = (stage: Stage, inUse: ClusterRef | undefined): readonly ServiceSnapshot[] => {
   const { regions, see, ecs } = stage;
   const subject = subjectIn(stage, stage.datastore);
   if (!subject || !hasServices(subject)) return [];
   return regions
-    .filter((region) => !see.isDark(region))
+    .filter((region) => !see.isUnreachable(region))
     .map((region) => {
       const published = publishedHost(stage, region);
       const state = ecs.stateOf(ecs.web(region));
@@ -49,14 +49,14 @@ export const servicesNow = (stage: Stage, inUse: ClusterRef | undefined): readon
 /** The host that a Region publishes, if that is one of the clusters. */
 export const publishedHost = ({ see }: Stage, region: string): string | undefined => {
   const parameter = see.published(region);
-  const host = parameter && targetOf(parameter);
+  const host = parameter && getTargetHost(parameter);
   return see.clusterAt(host) && host;
 };
 
 /** Whether any task uses a host other than this one. */
-export const lacks = ({ hosts }: ServiceLook, host: string | undefined): boolean =>
+export const lacks = ({ hosts }: ServiceSnapshot, host: string | undefined): boolean =>
   host !== undefined && hosts.some((each) => each !== host);
 
 /** Whether new tasks get a host other than the published one. */
-export const isReverted = ({ fixed, published, isIdle }: ServiceLook): boolean =>
+export const isReverted = ({ fixed, published, isIdle }: ServiceSnapshot): boolean =>
   !isIdle && fixed !== undefined && published !== undefined && fixed !== published;

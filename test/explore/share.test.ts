@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { configOf } from '../simulation/assembly/shapes.ts';
-import { shareOf } from './share.ts';
+import { extractShare } from './share.ts';
 
 const result = `catalog  passed; see below
 carts    skipped: it cannot start
@@ -15,7 +15,7 @@ test.each([
   ['catalog', 0, 'catalog  passed; see below\ncatalog, legacy:\n  A warning.\nFor next steps:'],
   ['carts', 1, 'carts    skipped: it cannot start\nFor next steps:\n  gdf status carts'],
 ])('%s is judged by its own row and notes', (name, status, own) => {
-  const share = shareOf(
+  const share = extractShare(
     { status: 1, result, text: result, shown: [] },
     { name, config: configOf('caches'), endedAt: 0 },
   );

@@ -1,6 +1,6 @@
 import type { Config } from '../../functions/contract/config.ts';
-import type { Ran } from '../stage/actors/gdf.ts';
-import { type Told, told } from './readings/reading.ts';
+import type { GdfOutput } from '../stage/actors/gdf.ts';
+import { type ProductOutput, wrapOutput } from './readings/reading.ts';
 import { hasGoodRow } from './readings/words.ts';
 import type { Command } from './story.ts';
 
@@ -16,13 +16,13 @@ export const concerns = (text: string, { name, config }: Named): boolean =>
   !Object.keys({ ...config.datastores, ...config.backups }).some((other) => text.includes(other));
 
 /** Extracts one cache's part of the output of a multi-cache command. */
-export const shareOf = (
-  ran: Ran,
+export const extractShare = (
+  ran: GdfOutput,
   { endedAt, ...cache }: Named & Pick<Command, 'endedAt'>,
-): Told & Pick<Command, 'endedAt' | 'status' | 'result' | 'shared'> => {
+): ProductOutput & Pick<Command, 'endedAt' | 'status' | 'result' | 'shared'> => {
   const [text, result] = [linesAbout(ran.text, cache), linesAbout(ran.result, cache)];
   const shown = ran.shown.filter((each) => 'clients' in each && each.datastore === cache.name);
-  const share = told({ text, result, shown });
+  const share = wrapOutput({ text, result, shown });
   // gdf also exits with 1 for a problem with another cache.
   const status = ran.status === 1 && hasGoodRow(share) ? 0 : ran.status;
   return { ...share, endedAt, status, result, shared: { endedAt, status: ran.status, result: ran.text } };

@@ -6,11 +6,11 @@ import type { Contents } from './contents.ts';
 import { type Event, type EventCode, isA } from './events.ts';
 import type { Alert } from './pager.ts';
 import type { Offer } from './readings/offers.ts';
-import type { Quotation, Told } from './readings/reading.ts';
-import type { ServiceLook } from './services.ts';
+import type { ProductOutput, Quotation } from './readings/reading.ts';
+import type { ServiceSnapshot } from './services.ts';
 
 /** A gdf command that an operator ran, and its result. */
-export interface Command extends Told {
+export interface Command extends ProductOutput {
   readonly line: string;
   readonly status: number;
   /** Standard output, or the line with which the command was rejected. */
@@ -28,7 +28,7 @@ export interface Command extends Told {
 }
 
 /** A command from a page that was immediately tried as a dry run. */
-export interface Tried extends Command {
+export interface DryRunAttempt extends Command {
   readonly page: SeenPage;
   readonly offer: Offer;
 }
@@ -43,7 +43,7 @@ interface Move {
 }
 
 /** A cluster's contents right after a restore created it. */
-export interface Restored extends Contents {
+export interface RestoredContents extends Contents {
   readonly at: number;
   readonly region: string;
   readonly id: string;
@@ -122,10 +122,10 @@ export interface Snapshot {
   readonly isOutOfReach?: boolean;
   /** A standby or recovery Region is available, whatever else is wrong. */
   readonly hasRefuge: boolean;
-  readonly services?: readonly ServiceLook[];
+  readonly services?: readonly ServiceSnapshot[];
 }
 
-export interface SeenPage extends Told {
+export interface SeenPage extends ProductOutput {
   readonly at: number;
   readonly region: string;
   readonly subject: Quotation;
@@ -157,7 +157,7 @@ export interface SeenPage extends Told {
 }
 
 /** A message to the pager, with the page that it repeats. */
-export interface SeenAlert extends Omit<Alert, 'subject' | 'text'>, Told {
+export interface SeenAlert extends Omit<Alert, 'subject' | 'text'>, ProductOutput {
   readonly subject: Quotation;
 }
 
@@ -221,7 +221,7 @@ export interface Story {
   lost: readonly LostWrite[];
   readonly promotions: { readonly at: number; readonly to: string; until: number }[];
   readonly moves: Move[];
-  readonly restored: Restored[];
+  readonly restored: RestoredContents[];
   readonly tasks: Task[];
   readonly looks: Snapshot[];
   readonly pages: SeenPage[];
@@ -230,7 +230,7 @@ export interface Story {
   /** The pager messages about ECS services, for any datastore or cache. */
   readonly serviceAlerts?: Alert[];
   readonly commands: Command[];
-  readonly tried: Tried[];
+  readonly tried: DryRunAttempt[];
   /** When a cluster last restarted empty, by its id. */
   readonly emptiedAt: Record<string, number>;
   /** ARNs of executions that operators started. */
@@ -241,14 +241,14 @@ export interface Story {
   problems: readonly string[];
 }
 
-export const lookEveryMs = 10_000;
+export const snapshotEveryMs = 10_000;
 
 /** The snapshots from one time to another. */
-export const looksIn = ({ looks }: Story, from: number, to: number): readonly Snapshot[] =>
+export const snapshotsBetween = ({ looks }: Story, from: number, to: number): readonly Snapshot[] =>
   looks.filter(({ at }) => at >= from && at <= to);
 
 /** The lasting faults that were active at any point in the period. */
-export const faultsIn = ({ events }: Story, from: number, to: number): readonly Event[] =>
+export const faultsBetween = ({ events }: Story, from: number, to: number): readonly Event[] =>
   events.filter(({ at, until }) => until !== undefined && at <= to && until >= from);
 
 export const hasHappened = ({ events }: Story, code: EventCode, at: number): boolean =>
@@ -258,7 +258,7 @@ export const hasHappened = ({ events }: Story, code: EventCode, at: number): boo
  * Whether a service that `Reconcile` needs is down. Variations in how ElastiCache handles promotions affect only runs.
  */
 export const isHindered = (story: Story, at: number): boolean =>
-  faultsIn(story, at, at).some((fault) => fault.hinders && !isA(fault, 'promotionsDiffer'));
+  faultsBetween(story, at, at).some((fault) => fault.hinders && !isA(fault, 'promotionsDiffer'));
 
 /** Whether operators are carrying out a rollback or a planned move. */
 export const isAttended = ({ tasks }: Story, at: number): boolean =>
@@ -267,14 +267,14 @@ export const isAttended = ({ tasks }: Story, at: number): boolean =>
 /** Whether a cache has kept all its non-expiring keys up to the given time, and nobody has replaced its data. */
 export const isIntact = (story: Story, at: number): boolean =>
   [...story.moves, ...story.tasks].every((each) => each.at > at) &&
-  looksIn(story, 0, at + lookEveryMs).every(({ contents }) => contents?.isWhole !== false);
+  snapshotsBetween(story, 0, at + snapshotEveryMs).every(({ contents }) => contents?.isWhole !== false);
 
 /** The first lines of a result, as one line. */
-export const excerptOf = ({ result }: Command, lines: number): string =>
+export const formatExcerpt = ({ result }: Command, lines: number): string =>
   String(result).split('\n').filter(Boolean).slice(0, lines).join(' ');
 
 /** Minutes and seconds since the sequence began. */
-export const clockOf = ({ beganAt }: Pick<Story, 'beganAt'>, at: number): string => {
+export const formatStoryTime = ({ beganAt }: Pick<Story, 'beganAt'>, at: number): string => {
   const seconds = Math.max(0, Math.floor((at - beganAt) / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 };

@@ -1,6 +1,6 @@
-import type { Explored } from './explore.ts';
+import type { SeedResult } from './explore.ts';
 
-type Played = Pick<Explored, 'seed' | 'kinds' | 'limits'>;
+type Played = Pick<SeedResult, 'seed' | 'kinds' | 'limits'>;
 
 /** Summarises each kind of finding and each documented limit with its seeds, and returns the exit status. */
 export const summaryOf = (

@@ -5,10 +5,10 @@ import { diceFor } from '../simulation/dice.ts';
 import { installVirtualTime } from '../simulation/virtual-time.ts';
 import { buildWorld, type SimulatedWorld } from '../simulation/world.ts';
 import { createClients } from '../stage/actors/clients.ts';
+import { createStage } from '../stage/create-stage.ts';
 import { runRecordOf } from '../stage/record.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
-import { stageOf } from '../stage/stage-of.ts';
-import { type Answers, giveAnswers } from './answers.ts';
+import { type Answers, applyAnswers } from './answers.ts';
 
 /**
  * The search's additions to the stage: the links from a client's Region, connections over them, pages as data, and S3.
@@ -38,9 +38,9 @@ export const inWorld = async (
   try {
     const options = { seed, clock: time.clock, quiet: time.quiet, latencyMs: 20, bypassesSdk: () => true };
     const world = await time.drive(buildWorld({ ...blueprint, ...options }), limits);
-    giveAnswers(world, answers);
+    applyAnswers(world, answers);
     const clients = Object.keys(world.config.datastores).map((name) => createClients(world, name));
-    const stage = stageOf({ world, clients, random: diceFor(seed, 'scenario'), onFailure });
+    const stage = createStage({ world, clients, random: diceFor(seed, 'scenario'), onFailure });
     for (const each of [world, ...clients]) each.start();
     const settlingMs = stage.config.datastores[stage.datastore]?.profile === 'fast' ? 125_000 : 305_000;
     const played = stage.advance(settlingMs).then(() => play(stage, world));

@@ -1,5 +1,5 @@
 import type { ServiceId } from '../../sandbox/aws/service.ts';
-import { isNamed, type NonAwsService } from '../../sandbox/faults.ts';
+import { matchesHandlerName, type NonAwsService } from '../../sandbox/faults.ts';
 import type { Entry } from '../../sandbox/history.ts';
 
 /**
@@ -30,7 +30,7 @@ export const sitesIn = (entries: readonly Entry[], handlers: readonly string[]):
   for (const { kind, name, region, detail } of entries) {
     if ((kind !== 'call' && kind !== 'errand') || typeof detail?.function !== 'string') continue;
     const { function: physical, from } = detail;
-    const handler = known.get(physical) ?? handlers.find((each) => isNamed(physical, each)) ?? physical;
+    const handler = known.get(physical) ?? handlers.find((each) => matchesHandlerName(physical, each)) ?? physical;
     known.set(physical, handler);
     const [service, operation = ''] = name.split(':');
     // The history puts the id of the service, or of the kind of message, before the colon.

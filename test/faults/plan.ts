@@ -25,7 +25,7 @@ const tried: Partial<Readonly<Record<FlowName, RegExp>>> = {
 const isMirrored = (flow: FlowName, { at }: Site): boolean => flow === 'gameDay' && at === 'home';
 
 /** In these flows the home Region stays up, so its functions can hit faults that heal. */
-const inCalm: readonly FlowName[] = ['reconcile', 'switchover', 'gameDay', 'restore'];
+const withoutOutage: readonly FlowName[] = ['reconcile', 'switchover', 'gameDay', 'restore'];
 
 /**
  * All cells: every call of the flows with every fault that is tried there, which heals or never heals. Each flow is run
@@ -52,7 +52,7 @@ export const cellsOf = async (names = Object.keys(flows) as readonly FlowName[])
  * any message.
  */
 const endsOf = ({ service, at }: Site, flow: FlowName): readonly Cell['ends'][] =>
-  isNonAws(service) && at === 'home' && !inCalm.includes(flow) ? ['never'] : ['heals', 'never'];
+  isNonAws(service) && at === 'home' && !withoutOutage.includes(flow) ? ['never'] : ['heals', 'never'];
 
 /**
  * The calls in a flow that can hit a fault, keyed by their text. These are the calls that arrive after the flow has

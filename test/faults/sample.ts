@@ -17,14 +17,14 @@ export const sampleOf = <T>(items: readonly T[], { most, seed }: { most: number;
  */
 export const partOf = <T>(items: readonly T[], part: string): readonly T[] | undefined => {
   const [, k, n] = /^(\d{1,4})\/(\d{1,4})$/.exec(part) ?? [];
-  return dealt(items, Number(n ?? 0))[Number(k) - 1];
+  return dealCards(items, Number(n ?? 0))[Number(k) - 1];
 };
 
 /**
  * Distributes the items over the parts like cards. Each round begins with another part, so that no part gets only one
  * kind of alternating items.
  */
-export const dealt = <T>(items: readonly T[], parts: number): readonly (readonly T[])[] => {
+export const dealCards = <T>(items: readonly T[], parts: number): readonly (readonly T[])[] => {
   const hands = Map.groupBy(items, (_, index) => (index + Math.floor(index / parts)) % parts);
   return Array.from({ length: parts }, (_, part) => hands.get(part) ?? []);
 };

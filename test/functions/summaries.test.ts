@@ -6,33 +6,43 @@ import type { GameDayReport } from '../../functions/contract/game-day.ts';
 import type { RestoreReport } from '../../functions/contract/restore.ts';
 import type { RunState } from '../../functions/contract/run-state.ts';
 import { withSummary } from '../../functions/contract/summary.ts';
-import { summaryOf } from '../../functions/failover/summary.ts';
+import { summariseOutcome } from '../../functions/failover/summary.ts';
 import { gameDaySummary } from '../../functions/game-day/summary.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
 
 const ended = { datastore: 'sessions', region: west, reason: 'r', closedAt: instant(now), degraded: [] };
-const ofRun = (outcome: Partial<Outcome>, state: object = {}): string =>
-  summaryOf({ ...ended, outcome: 'lossy', objections: [], ...outcome }, { run: aRun(), ...state } as RunState);
+const summariseRun = (outcome: Partial<Outcome>, state: object = {}): string =>
+  summariseOutcome({ ...ended, outcome: 'lossy', objections: [], ...outcome }, { run: aRun(), ...state } as RunState);
 const publishing = (host: object) => ({ publication: [{ record: { ...host, port: 6379 } }] });
-const ofRestore = (report: Partial<RestoreReport>): string =>
+const summariseRestore = (report: Partial<RestoreReport>): string =>
   restoreSummary({ ...ended, cache: 'catalog', obstacles: [], ...report } as RestoreReport);
-const ofGameDay = (report: Partial<GameDayReport>): string => gameDaySummary({ ...ended, ...report } as GameDayReport);
+const summariseGameDay = (report: Partial<GameDayReport>): string =>
+  gameDaySummary({ ...ended, ...report } as GameDayReport);
 
 test.each([
-  [ofRun({}, publishing({ primary: 'a.example' })), 'sessions at a.example:6379, but writes may have been lost.'],
-  [ofRun({ outcome: 'lossless' }, publishing({ configuration: 'c.example' })), 'c.example:6379, and no ack'],
-  [ofRun({ degraded: ['DNS'] }), 'what did not work.'],
-  [ofRun({ outcome: 'held', heldBy: 'Unanswered' }), 'stopped (Unanswered) without changing anything.'],
-  [ofRun({ outcome: 'planned', objections: [{ guard: 'CoolingDown', reason: 'r' }] }), 'would stop (CoolingDown).'],
-  [ofRun({ outcome: 'planned' }, { assessment: assessmentOf() }), 'would make us-west-2 the primary.'],
+  [
+    summariseRun({}, publishing({ primary: 'a.example' })),
+    'sessions at a.example:6379, but writes may have been lost.',
+  ],
+  [summariseRun({ outcome: 'lossless' }, publishing({ configuration: 'c.example' })), 'c.example:6379, and no ack'],
+  [summariseRun({ degraded: ['DNS'] }), 'what did not work.'],
+  [summariseRun({ outcome: 'held', heldBy: 'Unanswered' }), 'stopped (Unanswered) without changing anything.'],
+  [
+    summariseRun({ outcome: 'planned', objections: [{ guard: 'CoolingDown', reason: 'r' }] }),
+    'would stop (CoolingDown).',
+  ],
+  [summariseRun({ outcome: 'planned' }, { assessment: assessmentOf() }), 'would make us-west-2 the primary.'],
   [backupSummary({ cache: 'catalog', region: west, outcome: 'skipped' } as BackupReport), 'No backup'],
-  [ofRestore({ outcome: 'restored', endpoint: 'a.example', degraded: ['DNS'] }), "a.example; 'degraded'"],
-  [ofRestore({ outcome: 'planned', obstacles: ['no backup'] }), 'would stop or fail.'],
-  [ofRestore({ outcome: 'planned', findings: [{ reason: 'RestoreDiffers' }] as never }), 'begins with a warning.'],
-  [ofGameDay({ verdict: 'failed', primary: west }), 'did not pass, and the primary is in us-west-2.'],
-  [ofGameDay({ verdict: 'failed' }), 'did not pass.'],
+  [summariseRestore({ outcome: 'restored', endpoint: 'a.example', degraded: ['DNS'] }), "a.example; 'degraded'"],
+  [summariseRestore({ outcome: 'planned', obstacles: ['no backup'] }), 'would stop or fail.'],
+  [
+    summariseRestore({ outcome: 'planned', findings: [{ reason: 'RestoreDiffers' }] as never }),
+    'begins with a warning.',
+  ],
+  [summariseGameDay({ verdict: 'failed', primary: west }), 'did not pass, and the primary is in us-west-2.'],
+  [summariseGameDay({ verdict: 'failed' }), 'did not pass.'],
 ])('one sentence says what happened: %s', (summary, words) => {
   expect(summary).toContain(words);
   expect(summary).not.toMatch(/\. |undefined/);

@@ -3,7 +3,7 @@ import { cpSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync, symli
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { aboveLimits, loadedBy } from '../../bench/bundles.ts';
+import { listExceededLimits, listLoadedModules } from '../../bench/bundles.ts';
 import { deployedFunctions } from '../../bench/deployments.ts';
 import { functionCode } from '../../infra/constructs/files.ts';
 import { readAssembly } from '../../sandbox/cloudformation.ts';
@@ -43,8 +43,8 @@ test("all functions share the same code, and each loads only its handler and tha
   const [code = '', ...others] = new Set(deployed.map(({ code }) => code));
   expect(others).toEqual([]);
   const handlers = [...new Set(deployed.map(({ name }) => name))].flatMap((name) => {
-    const files = loadedBy({ name, file: path.join(code, 'index.mjs') });
-    expect([name, aboveLimits(name, files)]).toEqual([name, []]);
+    const files = listLoadedModules({ name, file: path.join(code, 'index.mjs') });
+    expect([name, listExceededLimits(name, files)]).toEqual([name, []]);
     const hasSdk = files.some((file) => readFileSync(file, 'utf8').includes('AWS4-HMAC-SHA256'));
     expect([name, hasSdk]).toEqual([name, !['TouchCache', 'FenceCache'].includes(name)]);
     return files.flatMap((file) => /handlers\/([\w-]+)\.mjs$/.exec(file)?.[1] ?? []);

@@ -24,7 +24,7 @@ withLinter('the templates pass a pipeline that fails on cfn-lint errors (needs c
  * The CDK repeats a function's dependency on its role, and cfn-lint does not know one Route 53 action: see
  * `amendments`.
  */
-const usualWarnings = /dependency already enforced|listresourcerecordsetprotections/;
+const expectedWarnings = /dependency already enforced|listresourcerecordsetprotections/;
 
 withLinter.each([false, true])(
   'the longest names of a deployment, a datastore, each kind of cache and a Region fit, with compact: %s (needs cfn-lint)',
@@ -53,6 +53,6 @@ withLinter.each([false, true])(
     rmSync(cwd, { recursive: true });
     const findings: { Message: string }[] = JSON.parse(stdout);
     expect(stacks).toHaveLength(4);
-    expect(findings.filter(({ Message }) => !usualWarnings.test(Message))).toEqual([]);
+    expect(findings.filter(({ Message }) => !expectedWarnings.test(Message))).toEqual([]);
   },
 );

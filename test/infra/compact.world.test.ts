@@ -4,7 +4,7 @@ import { pageOf } from '../docs/markdown.ts';
 import { everyKind, everyPart, namesWithCapitals } from './configurations.ts';
 import { holdersIn } from './holder.ts';
 import { memberStack } from './synthesised.ts';
-import { functionsIn, policiesIn, type Synthesised } from './templates.ts';
+import { functionsIn, policiesIn, type SynthesisedStack } from './templates.ts';
 
 const region = 'us-west-2';
 const config = { ...everyPart, backups: { ...everyKind.backups, ...namesWithCapitals.backups } };
@@ -14,15 +14,16 @@ const compact = memberStack({ ...config, compact: true }, region);
 const nameOf = (properties: unknown): string => Object(properties).Environment.Variables.POWERTOOLS_SERVICE_NAME;
 const roleOf = (properties: unknown): string => Object(properties).Role['Fn::GetAtt'][0];
 const logOf = (properties: unknown): string => Object(properties).LoggingConfig.LogGroup.Ref;
-const functionsOf = (stack: Synthesised) => stack.ofType('AWS::Lambda::Function').map(({ Properties }) => Properties);
-const idsOf = ({ resources }: Synthesised, type: string) =>
+const functionsOf = (stack: SynthesisedStack) =>
+  stack.ofType('AWS::Lambda::Function').map(({ Properties }) => Properties);
+const idsOf = ({ resources }: SynthesisedStack, type: string) =>
   Object.keys(resources).filter((id) => resources[id]?.Type === type);
 
-const statementsOf = (stack: Synthesised, role: string) =>
+const statementsOf = (stack: SynthesisedStack, role: string) =>
   policiesIn(stack).flatMap((policy) => (policy.role === role ? policy.document.Statement : []));
 
 /** Returns what a role's statements allow or deny, without their ids or the permission to write logs. */
-const rightsOf = (stack: Synthesised, role: string, effect: 'Allow' | 'Deny') =>
+const listPermissions = (stack: SynthesisedStack, role: string, effect: 'Allow' | 'Deny') =>
   statementsOf(stack, role)
     .filter(({ Effect, Action }) => Effect === effect && !String(Action).includes('logs:PutLogEvents'))
     .map(({ Sid: _, ...statement }) => JSON.stringify(statement));
@@ -30,13 +31,13 @@ const rightsOf = (stack: Synthesised, role: string, effect: 'Allow' | 'Deny') =>
 /** The names of the functions whose role allows an action. */
 const mayCall = (action: string) =>
   functionsOf(compact)
-    .filter((each) => rightsOf(compact, roleOf(each), 'Allow').some((right) => right.includes(`"${action}"`)))
+    .filter((each) => listPermissions(compact, roleOf(each), 'Allow').some((right) => right.includes(`"${action}"`)))
     .map(nameOf);
 
 test("compact only changes a function's role and log group, and does not change any other resource type", () => {
   // The code and the deployment hash include the configuration.
   const differing = /^(Role|RoleArn|LoggingConfig|Code|DEPLOYMENT)$/;
-  const rest = ({ resources }: Synthesised) =>
+  const rest = ({ resources }: SynthesisedStack) =>
     Object.entries(resources)
       .filter(([, { Type }]) => !/^AWS::(IAM::|Logs::LogGroup|CloudWatch::Dashboard)/.test(Type))
       .map(([id, { Properties }]) => [
@@ -51,8 +52,8 @@ test('a role allows exactly what its functions are allowed to do without compact
     roleOf(compact.resources[id]?.Properties),
   );
   for (const [role, ids] of byRole) {
-    const union = ids.flatMap((id) => rightsOf(separate, roleOf(separate.resources[id]?.Properties), 'Allow'));
-    expect([role, rightsOf(compact, role, 'Allow').sort()]).toEqual([role, [...new Set(union)].sort()]);
+    const union = ids.flatMap((id) => listPermissions(separate, roleOf(separate.resources[id]?.Properties), 'Allow'));
+    expect([role, listPermissions(compact, role, 'Allow').sort()]).toEqual([role, [...new Set(union)].sort()]);
   }
 });
 
@@ -88,8 +89,8 @@ test("only the VPC role is new, and the other roles' statements stay in place", 
   ]);
   for (const { functions } of privilegeClasses) {
     const role = roleOf(functionsIn(separate).get(String(functions[0])));
-    const own = rightsOf(separate, role, 'Allow');
-    expect(rightsOf(compact, role, 'Allow').slice(0, own.length)).toEqual(own);
+    const own = listPermissions(separate, role, 'Allow');
+    expect(listPermissions(compact, role, 'Allow').slice(0, own.length)).toEqual(own);
     expect(separate.resources[role]?.Properties.Policies).toBeUndefined();
   }
 });

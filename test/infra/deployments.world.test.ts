@@ -4,7 +4,7 @@ import { Topic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
 import { Construct } from 'constructs';
 import demo from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { claimsAt } from '../../infra/constructs/claims.ts';
+import { listRegionClaims } from '../../infra/constructs/claims.ts';
 import { stackContext } from '../../infra/constructs/stack-context.ts';
 import { pagingTopics } from '../../infra/constructs/topic.ts';
 import { addFailoverStacks } from '../../infra/failover-stacks.ts';
@@ -13,13 +13,13 @@ import { copyFor } from '../support/deployments.ts';
 import { misdirectedIn } from '../support/misdirected.ts';
 import { everyPart } from './configurations.ts';
 import { synthesise, templatesOf } from './synthesised.ts';
-import { policiesIn, type Synthesised, stackOf } from './templates.ts';
+import { policiesIn, type SynthesisedStack, stackOf } from './templates.ts';
 
 const region = 'us-west-2';
 const env = { account: demo.account, region };
 const stagingConfig = copyFor('staging', everyPart);
 const [production, staging] = [synthesise(everyPart), synthesise(stagingConfig)];
-type Stacks = ReadonlyMap<string, Synthesised>;
+type Stacks = ReadonlyMap<string, SynthesisedStack>;
 
 test('two deployments do not share any stack, fixed name or export', () => {
   const fixed = (stacks: Stacks) => [
@@ -63,14 +63,14 @@ const changesOf = (stacks: Stacks) =>
  * Resources that belong to the account, not to a deployment. A condition limits each hosted zone grant to the
  * deployment's own records.
  */
-const ofTheAccount = /^\*$|:(event-bus|hostedzone|key)\/|:(subnetgroup|parametergroup|cluster):/;
+const accountWide = /^\*$|:(event-bus|hostedzone|key)\/|:(subnetgroup|parametergroup|cluster):/;
 
 test.each([
   ['production', production, staging, 'sessions-staging'],
   ['staging', staging, production, 'sessions'],
 ])('no role or policy in %s can change what the other deployment changes', (_, own, other, datastore) => {
   const theirs = changesOf(other)
-    .filter(({ arn }) => !ofTheAccount.test(arn))
+    .filter(({ arn }) => !accountWide.test(arn))
     .map(({ arn }) => arn.replaceAll('?', '1').replace(/\*$/, 'endpoint').replace('*', datastore));
   const reaching = changesOf(own).filter(
     ({ arn }) => arn !== '*' && theirs.some((each) => matchesResource(arn, each, {})),
@@ -95,11 +95,11 @@ test('the exports identify the controlled resources and stay the same in every r
 });
 
 const { sessions } = everyPart.datastores;
-const ofStaging = stagingConfig.datastores['sessions-staging'];
-if (!sessions || !ofStaging) throw new Error('expected the demo to have the datastore sessions');
+const stagingDatastore = stagingConfig.datastores['sessions-staging'];
+if (!sessions || !stagingDatastore) throw new Error('expected the demo to have the datastore sessions');
 
 test('a renamed datastore keeps its exports', () => {
-  const exportsOf = (config: Config) => claimsAt({ config, region }).map(({ exportName }) => exportName);
+  const exportsOf = (config: Config) => listRegionClaims({ config, region }).map(({ exportName }) => exportName);
   expect(exportsOf({ ...everyPart, datastores: { logins: sessions } })).toEqual(exportsOf(everyPart));
 });
 
@@ -107,8 +107,8 @@ test('a spare is claimed like any other cluster in its Region', () => {
   const config = structuredClone(everyPart);
   Object.assign(config.backups?.catalog?.restore[region] ?? {}, { spare: 'catalog-spare' });
   const claim = { setting: `backups.catalog.restore.${region}.spare`, exportName: 'failover:cluster:catalog-spare' };
-  expect(claimsAt({ config, region })).toContainEqual(expect.objectContaining(claim));
-  expect(claimsAt({ config, region: 'us-east-1' })).not.toContainEqual(expect.objectContaining(claim));
+  expect(listRegionClaims({ config, region })).toContainEqual(expect.objectContaining(claim));
+  expect(listRegionClaims({ config, region: 'us-east-1' })).not.toContainEqual(expect.objectContaining(claim));
 });
 
 const place = (stack: Stack, config: Config) =>
@@ -123,14 +123,18 @@ test.each<[string, Partial<Config>, string]>([
   ],
   [
     'a member',
-    { datastores: { other: { ...ofStaging, replicationGroups: sessions.replicationGroups } } },
+    { datastores: { other: { ...stagingDatastore, replicationGroups: sessions.replicationGroups } } },
     'already controls sessions-usw2',
   ],
-  ['a DNS record', { datastores: { other: { ...ofStaging, dns: sessions.dns } } }, 'datastores.other.dns.record: '],
+  [
+    'a DNS record',
+    { datastores: { other: { ...stagingDatastore, dns: sessions.dns } } },
+    'datastores.other.dns.record: ',
+  ],
   ['a backed-up cluster', { backups: everyPart.backups }, 'backups.catalog.replicationGroups: '],
   [
     "a cache's name",
-    { datastores: { catalog: ofStaging } },
+    { datastores: { catalog: stagingDatastore } },
     'datastores.catalog: the unnamed deployment also uses this name',
   ],
 ])('an app whose two deployments share %s is rejected', (_, change, line) => {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { Config } from '../../functions/contract/config.ts';
-import { memoryInForce } from '../../functions/readiness/function-memory.ts';
+import { getEffectiveMemory } from '../../functions/readiness/function-memory.ts';
 import { memberStack } from './synthesised.ts';
 
 test('functionMemory applies to every function that connects to its cache, and to no others', () => {
@@ -24,5 +24,7 @@ test('without the setting, the functions have the memory that the readiness chec
   const memoryOf = (name: string) =>
     functions.find(({ Properties }) => Properties.FunctionName === `failover-TouchCache-${name}`)?.Properties
       .MemorySize;
-  expect(['sessions', 'catalog'].map(memoryOf)).toEqual([true, false].map((tls) => memoryInForce({ access: { tls } })));
+  expect(['sessions', 'catalog'].map(memoryOf)).toEqual(
+    [true, false].map((tls) => getEffectiveMemory({ access: { tls } })),
+  );
 });

@@ -1,8 +1,8 @@
 import demo from '../../failover.config.ts';
 import type { ServiceId } from '../../sandbox/aws/service.ts';
-import { judge } from '../../sandbox/iam/actions.ts';
+import { authorizeCall } from '../../sandbox/iam/actions.ts';
 import { type Access, createIam } from '../../sandbox/iam.ts';
-import { policiesIn, type Synthesised } from './templates.ts';
+import { policiesIn, type SynthesisedStack } from './templates.ts';
 
 const { account } = demo;
 
@@ -11,7 +11,7 @@ const { account } = demo;
  * the `journal` table.
  */
 export const holdersIn =
-  (stack: Synthesised, here: string) =>
+  (stack: SynthesisedStack, here: string) =>
   (name: string, ...more: readonly unknown[]) => {
     const iam = createIam();
     for (const document of more) iam.allow(name, document);
@@ -23,7 +23,7 @@ export const holdersIn =
     return {
       call: (called: `${ServiceId}:${string}`, input: object = {}, region = here) => {
         const [service, operation = ''] = called.split(':') as [ServiceId, string];
-        return judge(iam.authorize, { service, operation, region, account, principal }, input);
+        return authorizeCall(iam.authorize, { service, operation, region, account, principal }, input);
       },
       may: (asked: Access) => iam.authorize(principal, asked).allowed,
     };

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { claimsAt } from '../../infra/constructs/claims.ts';
+import { listRegionClaims } from '../../infra/constructs/claims.ts';
 import { cacheOf, everyKind, kmsKey } from './configurations.ts';
 import { holdersIn } from './holder.ts';
 import { memberStack } from './synthesised.ts';
@@ -109,13 +109,14 @@ test('a deployment without such caches has none of their permissions', async () 
 test('with only serverless caches, there are no permissions for nodes, their network interfaces or their logs', () => {
   const stack = memberStack({ ...demo, backups: { carts: cacheOf('serverless', 'carts') } }, west);
   const actions = grantsIn(stack).flatMap(({ holder, actions }) => (holder.startsWith('Backups') ? actions : []));
-  const ofNodes = /ReplicationGroup|(Create|Copy|Describe|Delete)Snapshot|DescribeCache|NetworkInterface|firehose/;
+  const nodePermissions =
+    /ReplicationGroup|(Create|Copy|Describe|Delete)Snapshot|DescribeCache|NetworkInterface|firehose/;
   expect(actions).toContain('ec2:CreateVpcEndpoint');
-  expect(actions.filter((action) => ofNodes.test(action))).toEqual([]);
+  expect(actions.filter((action) => nodePermissions.test(action))).toEqual([]);
 });
 
 test("a serverless cache does not claim another deployment's replication group with the same name, but a node does", () => {
-  const claimed = claimsAt({ config: everyKind, region: east }).map(({ exportName }) => exportName);
+  const claimed = listRegionClaims({ config: everyKind, region: east }).map(({ exportName }) => exportName);
   expect(claimed.filter((name) => /carts|jobs/.test(name)).sort()).toEqual([
     'failover:cluster:jobs-e',
     'failover:cluster:jobs-e-b',

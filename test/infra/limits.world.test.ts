@@ -4,8 +4,8 @@ import { type App, Stack } from 'aws-cdk-lib';
 import { ManagedPolicy, PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import demo from '../../failover.config.ts';
 import { defineConfig, maxBackups } from '../../functions/contract/define-config.ts';
-import { refuseLongPolicies } from '../../infra/constructs/policy-sizes.ts';
-import { roomFor } from '../../infra/not-synthesised.ts';
+import { validatePolicySizes } from '../../infra/constructs/policy-sizes.ts';
+import { stackCapacity } from '../../infra/not-synthesised.ts';
 import { cheapCaches } from '../support/cheap-caches.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { cacheOf } from './configurations.ts';
@@ -13,12 +13,12 @@ import { holdersIn } from './holder.ts';
 import { memberStack, synthesise, templatesOf } from './synthesised.ts';
 import { policiesIn, stackOf } from './templates.ts';
 
-const promised = roomFor.datastores;
+const documented = stackCapacity.datastores;
 
 test('the documented number of datastores fits the CloudFormation, IAM and Lambda limits with every feature enabled', () => {
   // IAM authentication needs the most resources.
   const access = { tls: true, auth: { iam: { user: 'failover' } } };
-  const many = manyDatastores(promised, { nameLength: 40, access, hasTakeover: true, gameDays: undefined });
+  const many = manyDatastores(documented, { nameLength: 40, access, hasTakeover: true, gameDays: undefined });
   const datastores = Object.entries(many.datastores).map(([service, datastore]) => [
     service,
     { ...datastore, ecsServices: { 'us-west-2': [{ cluster: 'production', service }] } },
@@ -56,7 +56,7 @@ test('the documented number of datastores fits the CloudFormation, IAM and Lambd
   // An update from a version with one resource per policy adds the inline policy first and then deletes the old one.
   const inRoles = policiesIn(west).filter(({ id, role }) => id === role);
   // That version omitted up to five resources from a full stack. Unless as many are saved, such a stack no longer fits.
-  expect(inRoles.length - promised).toBeGreaterThanOrEqual(5);
+  expect(inRoles.length - documented).toBeGreaterThanOrEqual(5);
   for (const { id, inlineName, document } of inRoles) {
     expect(inlineName).not.toContain('DefaultPolicy');
     expect([id, 2 * lengthOf(document) <= 10_240]).toEqual([id, true]);
@@ -71,13 +71,13 @@ const longSecrets = (name: string) => {
 const withSecrets = <T>(entries: readonly (readonly [string, T])[]) =>
   Object.fromEntries(entries.map(([name, each]) => [name, { ...each, access: longSecrets(name) }]));
 
-const manyCaches = Array.from({ length: roomFor.backups }, (_, index) => {
+const manyCaches = Array.from({ length: stackCapacity.backups }, (_, index) => {
   const kind = ([undefined, 'serverless', 'node'] as const)[index % 3];
   return [`c${index}`.padEnd(24, 'x'), cacheOf(kind, `c${index}`.padEnd(36, 'x'))] as const;
 });
 const onlyCaches = { ...demo, witness: undefined, pager: true, fewerWakes: 'grouped', datastores: {} } as const;
 const iam = { tls: true, auth: { iam: { user: 'failover' } } };
-const longNames = manyDatastores(promised, { nameLength: 40, access: iam, hasTakeover: true });
+const longNames = manyDatastores(documented, { nameLength: 40, access: iam, hasTakeover: true });
 
 test.each([
   ['datastores with game days and IAM', longNames],
@@ -168,7 +168,7 @@ test('a policy that is too long for IAM stops synthesis, and the error gives its
     );
     const statements = [new PolicyStatement({ actions: ['lambda:InvokeFunction'], resources })];
     new ManagedPolicy(role, 'Policy', { statements });
-    refuseLongPolicies(stack);
+    validatePolicySizes(stack);
   };
   expect(() => templatesOf(add)).toThrow(/Long\/Role\/Policy: IAM allows 6144 characters, but this policy has \d+/);
 });

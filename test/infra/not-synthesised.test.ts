@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
-import { onTooLarge, refuseLargeTemplates } from '../../infra/not-synthesised.ts';
+import { assertTemplateSizes, explainSizeError } from '../../infra/not-synthesised.ts';
 import { cacheOf } from './configurations.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'failover-template-'));
@@ -13,10 +13,10 @@ const adviceFor = (bytes: number): string | undefined => {
   const templateFullPath = path.join(folder, 'template.json');
   writeFileSync(templateFullPath, Buffer.alloc(bytes));
   try {
-    refuseLargeTemplates({ stacks: [{ stackName: 'failover-us-west-2', templateFullPath }] });
+    assertTemplateSizes({ stacks: [{ stackName: 'failover-us-west-2', templateFullPath }] });
     return undefined;
   } catch (error) {
-    return onTooLarge(error);
+    return explainSizeError(error);
   }
 };
 
@@ -27,24 +27,26 @@ test('a template that is too large for CloudFormation is reported with what to c
 
 test('a stack that is full of caches blames backups and reports how many fit', () => {
   const error = { name: 'TooManyResourcesInStack', message: 'Number of resources' };
-  expect(onTooLarge(error, { ...demo, datastores: {} })).toMatch(/^backups: expected no more than .*\(about 55\)/);
+  expect(explainSizeError(error, { ...demo, datastores: {} })).toMatch(
+    /^backups: expected no more than .*\(about 55\)/,
+  );
 });
 
 test('a stack that is full of both datastores and caches blames both', () => {
   const error = { name: 'TooManyResourcesInStack', message: 'Number of resources' };
-  expect(onTooLarge(error, demo)).toMatch(/^datastores and backups: .*\(about 39 datastores or 55 caches\)/);
+  expect(explainSizeError(error, demo)).toMatch(/^datastores and backups: .*\(about 39 datastores or 55 caches\)/);
 });
 
 test('a full stack only blames what is in its own Region', () => {
   const error = { name: 'TooManyResourcesInStack', message: "Number of resources in stack 'failover-eu-west-1'" };
   const replicationGroups = { 'eu-west-1': 'catalog', 'eu-central-1': 'catalog' };
   const backups = { catalog: { ...cacheOf(undefined, 'catalog'), replicationGroups } };
-  expect(onTooLarge(error, { ...demo, backups })).toMatch(/^backups: expected/);
+  expect(explainSizeError(error, { ...demo, backups })).toMatch(/^backups: expected/);
 });
 
 test('an oversized template mentions the tags, which are repeated on every resource', () => {
   const error = { name: 'TemplateTooLarge', message: 'Too large' };
-  expect(onTooLarge(error, { ...demo, backups: {}, tags: { team: 'payments' } })).toBe(
+  expect(explainSizeError(error, { ...demo, backups: {}, tags: { team: 'payments' } })).toBe(
     'datastores: expected fewer, shorter names, or fewer tags. Too large',
   );
 });

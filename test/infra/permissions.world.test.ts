@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { everyOption } from './configurations.ts';
 import { synthesise } from './synthesised.ts';
-import { demoTemplates, type Granted, grantsIn, stackOf } from './templates.ts';
+import { demoTemplates, grantsIn, type RoleGrant, stackOf } from './templates.ts';
 
 const stacks = synthesise(everyOption);
 const west = stackOf(stacks, 'failover-us-west-2');
@@ -14,7 +14,7 @@ const short = (resource: unknown): string =>
     ? resource.replace(/^arn:aws:/, '').replace('111122223333', '')
     : (/"(Failover\w+?)[0-9A-F]{8}"/.exec(JSON.stringify(resource))?.[1] ?? '');
 
-const grantsOf = (isWanted: (action: string, granted: Granted) => boolean) => {
+const grantsOf = (isWanted: (action: string, granted: RoleGrant) => boolean) => {
   const holders: Record<string, string[]> = {};
   for (const granted of allowed)
     for (const action of granted.actions.filter((it) => isWanted(it, granted)))
@@ -40,7 +40,7 @@ const touching = [
   'WatchSoak',
 ];
 const fencing = ['AssessHealth', 'CheckPromotion', 'HoldOutage', 'SwitchOver', 'VerifyCutover'];
-const telling = ['AskForHelp', 'CloseIncident', 'JudgeGameDay'];
+const notifying = ['AskForHelp', 'CloseIncident', 'JudgeGameDay'];
 
 test('each function may only call the mutating actions on this list', () => {
   const isRead = /:(Describe|Get(?!SecretValue)|List)|^(logs|xray|ec2):/;
@@ -90,7 +90,7 @@ test('each function may only call the mutating actions on this list', () => {
       (each) => each !== 'OpenGameDay',
     ),
     'sns:Publish FailoverPaging': [
-      ...telling,
+      ...notifying,
       'HoldOutage',
       'Probe',
       'PromoteRegion',
@@ -98,11 +98,11 @@ test('each function may only call the mutating actions on this list', () => {
       'RequestApproval',
       'RequestSeparation',
     ].sort(),
-    'events:PutEvents events:us-west-2::event-bus/default': telling,
+    'events:PutEvents events:us-west-2::event-bus/default': notifying,
     'sqs:SendMessage FailoverProbeChecksQueue': ['Probe'],
     'sqs:ReceiveMessage FailoverProbeChecksQueue': ['Probe'],
     'sqs:DeleteMessage FailoverProbeChecksQueue': ['Probe'],
-    'dynamodb:PutItem FailoverJournal': [...telling, 'Probe', 'Reconcile'],
+    'dynamodb:PutItem FailoverJournal': [...notifying, 'Probe', 'Reconcile'],
     'dynamodb:UpdateItem FailoverJournal': [
       'AskForHelp',
       'AssessHealth',
@@ -169,10 +169,10 @@ test('one function writes backups, another deletes them, and one may only delete
     's3:ReplicateObject': [expect.stringMatching(/^BackupsBucketReplication/)],
     's3:ReplicateTags': [expect.stringMatching(/^BackupsBucketReplication/)],
   });
-  for (const noter of ['BackupsMeasureBackups', 'BackupsRestoreCloseRestore'])
-    expect(granted.filter(({ holder, actions }) => holder === noter && actions.includes('s3:PutObject'))).toMatchObject(
-      [{ resources: ['arn:aws:s3:::failover-backups-111122223333-us-west-2/*-restores.json'] }],
-    );
+  for (const recorder of ['BackupsMeasureBackups', 'BackupsRestoreCloseRestore'])
+    expect(
+      granted.filter(({ holder, actions }) => holder === recorder && actions.includes('s3:PutObject')),
+    ).toMatchObject([{ resources: ['arn:aws:s3:::failover-backups-111122223333-us-west-2/*-restores.json'] }]);
   expect(granted.find(({ actions }) => actions.includes('elasticache:DeleteReplicationGroup'))?.resources).toEqual([
     'arn:aws:elasticache:us-west-2:111122223333:replicationgroup:restore-test-catalog',
   ]);

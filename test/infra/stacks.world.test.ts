@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import config from '../../failover.config.ts';
-import { namesIn, unnamedDeployment } from '../../functions/contract/deployment.ts';
+import { deploymentNames, unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 import { anchorsOf, pageOf } from '../docs/markdown.ts';
@@ -15,7 +15,9 @@ const alarm = (name: string) =>
   )?.Properties;
 const idOf = (type: string, matches: (properties: Readonly<Record<string, unknown>>) => boolean): string | undefined =>
   Object.entries(west.resources).find(([, it]) => it.Type === type && matches(it.Properties))?.[0];
-const topic = { Ref: idOf('AWS::SNS::Topic', ({ TopicName }) => TopicName === namesIn(unnamedDeployment).topic) };
+const topic = {
+  Ref: idOf('AWS::SNS::Topic', ({ TopicName }) => TopicName === deploymentNames(unnamedDeployment).topic),
+};
 const receiveAlarm = {
   'Fn::GetAtt': [idOf('AWS::Lambda::Function', (it) => JSON.stringify(it).includes('"ReceiveAlarm"')), 'Arn'],
 };
@@ -168,7 +170,7 @@ test.each([
   ['reconcile-failing', 'AWS/Lambda', 'Errors'],
   ['alarms-dropped', 'AWS/Lambda', 'AsyncEventsDropped'],
 ] as const)('the %s alarm pages on %s %s and links to the runbook', (trouble, Namespace, MetricName) => {
-  expect(alarm(namesIn(unnamedDeployment).operationAlarm(trouble))).toMatchObject({
+  expect(alarm(deploymentNames(unnamedDeployment).operationAlarm(trouble))).toMatchObject({
     Namespace,
     MetricName,
     AlarmActions: [topic],
@@ -212,7 +214,7 @@ test('the journal table is protected against deletion', () => {
   ]);
 });
 
-test.each([names.backupAgeAlarm('catalog'), namesIn(unnamedDeployment).operationAlarm('caches-unwatched')])(
+test.each([names.backupAgeAlarm('catalog'), deploymentNames(unnamedDeployment).operationAlarm('caches-unwatched')])(
   'the %s alarm does not page before its first data, but pages if the data stops',
   (name) => {
     const pages = { AlarmActions: [topic], InsufficientDataActions: [topic] };

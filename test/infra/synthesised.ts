@@ -4,7 +4,7 @@ import path from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
 import type { Config } from '../../functions/contract/config.ts';
 import { addFailoverStacks, GlobalDatastoreFailover } from '../../infra/index.ts';
-import { type Synthesised, stackOf, view } from './templates.ts';
+import { type SynthesisedStack, stackOf, view } from './templates.ts';
 
 /**
  * Returns an app's templates by stack name, as `cdk synth` writes them but without the bundles, which take seconds to
@@ -13,7 +13,7 @@ import { type Synthesised, stackOf, view } from './templates.ts';
 export const templatesOf = (
   add: (app: App) => unknown,
   { validate = false } = {},
-): ReadonlyMap<string, Synthesised> => {
+): ReadonlyMap<string, SynthesisedStack> => {
   const outdir = mkdtempSync(path.join(tmpdir(), 'failover-synth-'));
   const app = new App({
     outdir,
@@ -31,11 +31,11 @@ export const templatesOf = (
 };
 
 /** Synthesises all stacks in a configuration. */
-export const synthesise = (config: Config): ReadonlyMap<string, Synthesised> =>
+export const synthesise = (config: Config): ReadonlyMap<string, SynthesisedStack> =>
   templatesOf((app) => addFailoverStacks(app, config));
 
 /** Synthesises only one member Region's stack. */
-export const memberStack = (config: Config, region: string): Synthesised => {
+export const memberStack = (config: Config, region: string): SynthesisedStack => {
   const env = { account: config.account, region };
   const add = (app: App) => new GlobalDatastoreFailover(new Stack(app, 'Member', { env }), 'Failover', { config });
   return stackOf(templatesOf(add), 'Member');

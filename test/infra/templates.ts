@@ -10,7 +10,7 @@ interface Resource {
   readonly DeletionPolicy?: string;
 }
 
-export interface Synthesised {
+export interface SynthesisedStack {
   readonly resources: Readonly<Record<string, Resource>>;
   readonly ofType: (type: string) => readonly Resource[];
   /** The template as it is uploaded. */
@@ -18,7 +18,7 @@ export interface Synthesised {
 }
 
 /** The demo's templates by stack name, as synthesised by Jest's global setup. */
-export const demoTemplates = async (): Promise<ReadonlyMap<string, Synthesised>> => {
+export const demoTemplates = async (): Promise<ReadonlyMap<string, SynthesisedStack>> => {
   const { directory } = await freshAssembly();
   return new Map(
     ['failover-us-east-1', 'failover-us-west-2', 'failover-witness-eu-west-1'].map((name) => [
@@ -28,22 +28,22 @@ export const demoTemplates = async (): Promise<ReadonlyMap<string, Synthesised>>
   );
 };
 
-export const templateIn = (directory: string, name: string): Synthesised =>
+export const templateIn = (directory: string, name: string): SynthesisedStack =>
   view(readFileSync(path.join(directory, `${name}.template.json`), 'utf8'));
 
-export const stackOf = (stacks: ReadonlyMap<string, Synthesised>, name: string): Synthesised => {
+export const stackOf = (stacks: ReadonlyMap<string, SynthesisedStack>, name: string): SynthesisedStack => {
   const stack = stacks.get(name);
   if (!stack) throw new Error(`${name} was not synthesised`);
   return stack;
 };
 
-export const view = (text: string): Synthesised => {
+export const view = (text: string): SynthesisedStack => {
   const { Resources: resources }: { Resources: Record<string, Resource> } = JSON.parse(text);
   return { resources, ofType: (type) => Object.values(resources).filter(({ Type }) => Type === type), text };
 };
 
 /** One statement in a role, and the function (or state machine, or schedule) that uses the role. */
-export interface Granted {
+export interface RoleGrant {
   readonly holder: string;
   readonly sid: string | undefined;
   readonly effect: string;
@@ -71,7 +71,7 @@ interface Policy {
 }
 
 /** Lists both standalone policy resources and the inline policies in roles. */
-export const policiesIn = ({ resources }: Synthesised): readonly Policy[] =>
+export const policiesIn = ({ resources }: SynthesisedStack): readonly Policy[] =>
   Object.entries(resources).flatMap(([id, { Type, Properties }]) => {
     const isRole = Type === 'AWS::IAM::Role';
     if (!isRole && !/^AWS::IAM::(Managed)?Policy$/.test(Type)) return [];
@@ -89,7 +89,7 @@ export const policiesIn = ({ resources }: Synthesised): readonly Policy[] =>
   });
 
 /** Lists every statement in every role under its construct name: `PromoteRegion`, `TouchCache`, … */
-export const grantsIn = (stack: Synthesised): readonly Granted[] =>
+export const grantsIn = (stack: SynthesisedStack): readonly RoleGrant[] =>
   policiesIn(stack).flatMap(({ role, document }) => {
     if (!role) return [];
     return document.Statement.map((statement) => ({
@@ -112,7 +112,7 @@ const holderOf = (role: string): string =>
     );
 
 /** Returns each function's properties by construct name. */
-export const functionsIn = (stack: Synthesised): ReadonlyMap<string, Readonly<Record<string, unknown>>> =>
+export const functionsIn = (stack: SynthesisedStack): ReadonlyMap<string, Readonly<Record<string, unknown>>> =>
   new Map(
     stack.ofType('AWS::Lambda::Function').map(({ Properties }) => {
       const { Environment } = Properties as { Environment: { Variables: Record<string, string> } };

@@ -3,7 +3,7 @@ import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { pageOf } from '../docs/markdown.ts';
 import { synthesise } from './synthesised.ts';
-import { type Synthesised, stackOf } from './templates.ts';
+import { type SynthesisedStack, stackOf } from './templates.ts';
 
 /** One datastore with the `gdf init` settings that affect resources, and one email address to page. */
 const { globalReplicationGroupId, replicationGroups, access, network, preference } = Object(demo.datastores.sessions);
@@ -19,7 +19,7 @@ const stacks = synthesise(
 );
 
 const columns = [/./, /Lambda::Function$/, /IAM::Role$/, /Alarm$/];
-const countsOf = (...some: Synthesised[]) =>
+const countsOf = (...some: SynthesisedStack[]) =>
   columns.map((type) => some.flatMap((it) => Object.values(it.resources)).filter(({ Type }) => type.test(Type)).length);
 
 test('the "What gets deployed" table in docs/deploy.md matches the templates', () => {

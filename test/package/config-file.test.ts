@@ -62,7 +62,7 @@ test.each([
 });
 
 /** Returns what gdf reads from a file and what it writes to standard error. */
-const readAndWarned = async (name: string, text: string) => {
+const readWithWarnings = async (name: string, text: string) => {
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
     return { result: await read({ [name]: text }, name), warnings: write.mock.calls.map(([line]) => String(line)) };
@@ -80,7 +80,7 @@ test.each([
 ])('a duplicate key in %s produces a warning, and the last value wins', async (name, text) => {
   const lines = text.split('\n').flatMap((line, index) => (line.includes('policy') ? index + 1 : []));
   const warning = `${name}: datastores.sessions.policy appears twice, first on line ${lines[0]} and last on line ${lines[1]}.`;
-  expect(await readAndWarned(name, text)).toEqual({
+  expect(await readWithWarnings(name, text)).toEqual({
     result: JSON.stringify(config),
     warnings: [expect.stringContaining(warning)],
   });
@@ -97,6 +97,6 @@ test.each([
     undefined,
   ],
 ])('the warning for %s is: %s', async (text, warning) => {
-  const { warnings } = await readAndWarned('a.mjs', text);
+  const { warnings } = await readWithWarnings('a.mjs', text);
   expect(warnings).toEqual(warning ? [expect.stringContaining(warning)] : []);
 });

@@ -7,11 +7,11 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
 import { unzipSync, zipSync } from 'fflate';
 import { Redis } from 'ioredis';
-import { exportOf } from '../../cli/export/export-files.ts';
-import { changesIn } from '../../cli/export/write-export.ts';
+import { buildExportFiles } from '../../cli/export/export-files.ts';
+import { diffExport } from '../../cli/export/write-export.ts';
 import { proxyFiles } from '../../cli/proxy/proxy-files.ts';
 import config from '../../failover.config.ts';
-import { theHaproxy } from '../../sandbox/proxy.ts';
+import { requireHaproxy } from '../../sandbox/proxy.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 import { parseOnly } from '../cli/parse-only.ts';
@@ -115,7 +115,7 @@ test('2. the application writes through the proxy, using the command and URL tha
   const out = await run(commands.proxy, onPort);
   for (const line of [commands.haproxy, url]) expect(out).toContain(line);
   const env = { PROXY_LISTEN: `127.0.0.1:${proxyPort}`, PROXY_STATUS: `127.0.0.1:${await freePort()}` };
-  await start(`${commands.haproxy.replace(' haproxy ', ` '${theHaproxy()}' `)} 2>&1`, { env }).prints(
+  await start(`${commands.haproxy.replace(' haproxy ', ` '${requireHaproxy()}' `)} 2>&1`, { env }).prints(
     'connections go to',
   );
   expect(await application.set('before', 'the outage')).toBe('OK');
@@ -153,8 +153,8 @@ test('in a folder with only a configuration, gdf export writes the same bytes as
   const cwd = path.join(app, 'elsewhere');
   write('elsewhere/failover.config.json', JSON.stringify(config));
   await run(`${gdf} export --to out`, { cwd, env: { TZ: 'Asia/Tokyo' } });
-  const { files } = exportOf((await freshAssembly()).directory, config);
-  expect(changesIn(path.join(cwd, 'out'), files)).toEqual({ write: [], remove: [] });
+  const { files } = buildExportFiles((await freshAssembly()).directory, config);
+  expect(diffExport(path.join(cwd, 'out'), files)).toEqual({ write: [], remove: [] });
 });
 
 test('the command in SECURITY.md accepts that export, and rejects a zip with a changed, added or removed file', async () => {

@@ -32,7 +32,7 @@ const shell = {
   GDF_TIMEOUT: '20',
 };
 
-interface Where {
+interface CommandOptions {
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -40,7 +40,7 @@ interface Where {
 const running = new Set<() => Promise<unknown>>();
 
 /** Starts a command line in the app's folder. */
-export const start = (line: string, { cwd = app, env }: Where = {}) => {
+export const start = (line: string, { cwd = app, env }: CommandOptions = {}) => {
   const child = spawn(line, {
     shell: true,
     detached: true,
@@ -76,7 +76,7 @@ export const start = (line: string, { cwd = app, env }: Where = {}) => {
 };
 
 /** Runs a command line and returns its standard output. Rejects if it fails. */
-export const run = async (line: string, where?: Where): Promise<string> => {
+export const run = async (line: string, where?: CommandOptions): Promise<string> => {
   const { status, out, err } = await start(line, where).ended;
   if (status !== 0) throw new Error(`${line} exited with status ${status}:\n${out}${err}`);
   return out;

@@ -3,7 +3,7 @@ import { getHeapStatistics } from 'node:v8';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { badInputs, textOf } from './bad-values.ts';
-import { type Generator, generators, type WayIn, waysIn } from './ways-in.ts';
+import { type FuzzEntryPoint, fuzzEntryPoints, type Generator, generators } from './entry-points.ts';
 
 /** Set by `npm run fuzz`. Without these variables, each property runs the same few inputs every time. */
 const { FUZZ_INPUTS, FUZZ_SEED = '1', FUZZ_INGRESS, FUZZ_GENERATOR, FUZZ_PATH, FUZZ_RESULTS } = process.env;
@@ -11,13 +11,13 @@ const fewInputs = 120;
 
 const isChosen = (way: string, generator: string): boolean =>
   way === (FUZZ_INGRESS ?? way) && generator === (FUZZ_GENERATOR ?? generator);
-const shares = Object.entries(waysIn).flatMap(([way, share]): number[] =>
+const shares = Object.entries(fuzzEntryPoints).flatMap(([way, share]): number[] =>
   generators.map((generator) => (isChosen(way, generator) ? share : 0)),
 );
-const inputsFor = (way: WayIn, generator: Generator): number => {
+const inputsFor = (way: FuzzEntryPoint, generator: Generator): number => {
   if (!isChosen(way, generator)) return 0;
   if (FUZZ_INPUTS === undefined) return fewInputs;
-  return Math.ceil((Number(FUZZ_INPUTS) * waysIn[way]) / shares.reduce((sum, share) => sum + share, 0));
+  return Math.ceil((Number(FUZZ_INPUTS) * fuzzEntryPoints[way]) / shares.reduce((sum, share) => sum + share, 0));
 };
 
 /** The maximum cost of one input: CPU time in milliseconds, and heap in bytes. */
@@ -37,7 +37,7 @@ interface Given {
 }
 
 /** Tests that no input through this entry point causes harm. A failure prints the command that reproduces it. */
-export const badInput = (way: WayIn, { samples, situations = 1, play }: Given): void => {
+export const badInput = (way: FuzzEntryPoint, { samples, situations = 1, play }: Given): void => {
   const everySample = samples.flatMap((sample) =>
     Array.from({ length: situations }, (_, situation): [string, number] => [textOf(sample), situation]),
   );

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Generator } from './ways-in.ts';
+import type { Generator } from './entry-points.ts';
 
 /** A prefix shared by many bad strings, so that they can be found wherever they end up. */
 export const marker = 'x1nj3ct3d';

@@ -5,7 +5,7 @@ import { toItem } from '../../functions/aws/items.ts';
 import { journal } from '../../functions/aws/journal.ts';
 import { topology as elasticache } from '../../functions/aws/topology.ts';
 import { StepInput } from '../../functions/contract/run-state.ts';
-import { TouchAnswer } from '../../functions/contract/touch.ts';
+import { TouchResponse } from '../../functions/contract/touch.ts';
 import { probe } from '../../functions/handlers/probe.ts';
 import { promoteRegion } from '../../functions/handlers/promote-region.ts';
 import { reconcile } from '../../functions/handlers/reconcile.ts';
@@ -213,7 +213,8 @@ const look = async (text: string, situation: number): Promise<void> => {
     const asked = local && { local: { ...local, target: { ...local.target, cluster } } };
     const answer = await handler({ ...request, ...asked }, { awsRequestId: 'r-2' });
     // The response must stay readable, because one bad value must not hide the others.
-    if (!TouchAnswer.safeParse(JSON.parse(JSON.stringify(answer))).success) it.hooks.changes.push('unreadable answer');
+    if (!TouchResponse.safeParse(JSON.parse(JSON.stringify(answer))).success)
+      it.hooks.changes.push('unreadable answer');
     return answer;
   };
   // Unreadable responses look like an outage, so a run may start. The run reads everything again.

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { repeatedKeys } from '../../cli/repeated-keys.ts';
+import { findDuplicateKeys } from '../../cli/duplicate-keys.ts';
 import { checkGuards } from '../../cli/runs/check-request.ts';
 import { parseAnswer } from '../../functions/contract/answer.ts';
 import { BackupRequest } from '../../functions/contract/backup-run.ts';
@@ -9,7 +9,7 @@ import { parseRequest } from '../../functions/contract/problems.ts';
 import { FailoverRequest } from '../../functions/contract/request.ts';
 import { RestoreRequest } from '../../functions/contract/restore.ts';
 import { parseApproval } from '../../functions/decision/approval.ts';
-import { switchOf } from '../../functions/state/automation-switch.ts';
+import { parseSwitch } from '../../functions/state/automation-switch.ts';
 import { config, sessions } from '../support/sessions.ts';
 
 /** Step Functions accepts an input of 256 kB. */
@@ -42,7 +42,7 @@ test.each<[what: string, read: (more: object) => unknown, longValue: object]>([
   ['a restore', (more) => parseRequest(RestoreRequest, { ...cache, ...more }), { backup: long }],
   ['an answer in the console', (more) => parseAnswer({ ...answer, ...more }), { datastore: long }],
   ['an approval', parseApproval, { approvedBy: long }],
-  ['the automation switch', (more) => switchOf(JSON.stringify({ automation: 'off', ...more })), { until: longTime }],
+  ['the automation switch', (more) => parseSwitch(JSON.stringify({ automation: 'off', ...more })), { until: longTime }],
   ['the configuration', (more) => defineConfig({ ...config, ...more }), { account: long }],
 ])('%s with many keys, a long key or a long value is rejected briefly', (_, read, longValue) => {
   for (const more of [manyKeys, { [long]: 0 }, longValue]) {
@@ -55,7 +55,7 @@ test('a long word leaves room for the description of the problem', () => {
   const lines = [
     refusalOf(() => defineConfig({ ...config, datastores: { [long]: sessions } })),
     refusalOf(() => checkGuards([long])),
-    ...repeatedKeys(`{"${long}": 1, "${long}": 2}`, { isJson: true }),
+    ...findDuplicateKeys(`{"${long}": 1, "${long}": 2}`, { isJson: true }),
   ];
   expect(lines.map((line) => /expected|choose from|appears twice/.test(String(line).slice(0, 300)))).toEqual([
     true,

@@ -2,8 +2,8 @@ import { expect } from '@jest/globals';
 import type * as z from 'zod';
 import { Incident, ProbeMemory, ReconcileMemory } from '../../functions/contract/journal.ts';
 import type { Settings } from '../../functions/contract/settings.ts';
+import { toLoggable } from '../../functions/middleware/loggable.ts';
 import { type Invocation, step } from '../../functions/middleware/step.ts';
-import { summary } from '../../functions/middleware/summary.ts';
 import type { Ports } from '../../functions/ports.ts';
 import { endpointParameter, type Stage, stage } from '../support/ports.ts';
 import { recordOf } from '../support/readings.ts';
@@ -96,7 +96,7 @@ export const expectNoHarm = (it: Stage, failure?: unknown, { start = false, endp
   const { hooks, ports, started, settings } = it;
   if (failure !== undefined) expectNamed(failure);
   // The deployed log shortens its fields in the same way.
-  for (const { fields } of it.lines) expectPlain(summary(fields));
+  for (const { fields } of it.lines) expectPlain(toLoggable(fields));
   for (const { subject, body } of it.pages) expectPlain([subject, ...body.split('\n')], 100_000);
   expectPlain(it.metrics.map(({ dimensions }) => dimensions));
 

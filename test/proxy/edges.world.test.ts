@@ -4,13 +4,13 @@ import { connect } from 'node:tls';
 import { expect } from '@jest/globals';
 import { eventually } from '../support/eventually.ts';
 import { key } from './member.ts';
-import { sideBySide } from './stage.ts';
+import { testConcurrently } from './stage.ts';
 
 /**
  * Limits, unusual keys and misconfigurations, with a real HAProxy. The proxy must keep tracking the primary, and log
  * each problem.
  */
-sideBySide({
+testConcurrently({
   'with few file descriptors, the proxy rejects clients explicitly and still detects a failover': async ({
     east,
     west,

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { theHaproxy } from '../../sandbox/proxy.ts';
+import { requireHaproxy } from '../../sandbox/proxy.ts';
 
 const scripts = fileURLToPath(new URL('../../cli/proxy/lua', import.meta.url));
 
@@ -34,7 +34,7 @@ export const evaluate = (bodies: readonly string[]): unknown[] => {
   const [config, script] = [path.join(folder, 'haproxy.cfg'), path.join(folder, 'rows.lua')];
   writeFileSync(script, [printing, ...bodies.map((body) => `show(function() ${body} end)`)].join('\n'));
   writeFileSync(config, `global\n  lua-prepend-path "${scripts}/?.lua"\n  lua-load "${script}"\n`);
-  const { stdout, stderr } = spawnSync(theHaproxy(), ['-c', '-f', config], { encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync(requireHaproxy(), ['-c', '-f', config], { encoding: 'utf8' });
   rmSync(folder, { recursive: true });
   const results = [...stdout.matchAll(/^= (.*)$/gm)].map(([, text = '']) => JSON.parse(text));
   if (results.length !== bodies.length) throw new Error(`row ${results.length + 1} failed: ${stderr}`);

@@ -25,14 +25,14 @@ export const openMember = async (node: RedisNode, at: { listen: Address; path: s
   await control.set('region', region);
   await control.select(0);
 
-  let isDark = false;
+  let isUnreachable = false;
   const changes = new EventEmitter().setMaxListeners(0);
   const onChange = (listener: () => void) => {
     changes.on('change', listener);
     return () => void changes.off('change', listener);
   };
   const target = () => ({ path: at.path });
-  const link = await relay({ listen: at.listen, target, gate: { open: () => !isDark, onChange } });
+  const link = await relay({ listen: at.listen, target, gate: { open: () => !isUnreachable, onChange } });
   const nowhere = await relay({ listen: { ...at.listen, port: 0 }, target, gate: { open: () => false, onChange } });
   at.cleanup.add(() => Promise.all([link.close(), nowhere.close()]));
 
@@ -45,7 +45,7 @@ export const openMember = async (node: RedisNode, at: { listen: Address; path: s
     port: link.address.port,
     stopListening: link.stopListening,
     setDark: (dark: boolean) => {
-      isDark = dark;
+      isUnreachable = dark;
       changes.emit('change');
     },
     /** Another endpoint, without TLS. It sends each reply in three-byte chunks, with this delay between them. */

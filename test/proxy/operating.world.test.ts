@@ -3,10 +3,10 @@ import { expect } from '@jest/globals';
 import { isAlive } from '../../sandbox/drill/machine.ts';
 import { eventually } from '../support/eventually.ts';
 import { login } from './member.ts';
-import { sideBySide } from './stage.ts';
+import { testConcurrently } from './stage.ts';
 
 /** Authentication, certificates, restarts and monitoring, with a real HAProxy. */
-sideBySide({
+testConcurrently({
   'an unwritable file is reported and retried, and does not stop the proxy': async ({ east, start, file }) => {
     const proxy = await start({ env: { PROXY_EPOCH_FILE: `${file}/epoch` } });
     await proxy.connectedTo(east);

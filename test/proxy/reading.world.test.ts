@@ -1,11 +1,11 @@
 import { expect } from '@jest/globals';
-import { sideBySide } from './stage.ts';
+import { testConcurrently } from './stage.ts';
 
 const env = { PROXY_STALE_READS: 'true' };
 const active = (backend: string, count: number) => `haproxy_backend_active_servers{proxy="${backend}"} ${count}`;
 
 /** Reads during an outage, with a real HAProxy. */
-sideBySide({
+testConcurrently({
   'connections read from the replica while the primary is down, which is reported, and then return': async ({
     east,
     west,

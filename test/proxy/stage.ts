@@ -10,7 +10,7 @@ import { type RunningProxy, startHaproxy } from '../../sandbox/proxy.ts';
 import { issueCertificate } from '../../sandbox/redis/certificates.ts';
 import { createFleet } from '../../sandbox/redis/fleet.ts';
 import { findRedisServer } from '../../sandbox/redis/server.ts';
-import { openTlsFronts } from '../../sandbox/redis/tls-fronts.ts';
+import { openTlsTerminators } from '../../sandbox/redis/tls-terminators.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 import { Cleanup } from '../../sandbox/world/options.ts';
 import { eventually } from '../support/eventually.ts';
@@ -36,7 +36,7 @@ const openStage = async (cleanup: Cleanup) => {
   const ids = ['us-east-1', 'us-west-2', 'eu-west-1'];
   const fleet = createFleet(findRedisServer() ?? 'redis-server', { ids, login: { password: 'shop' } });
   cleanup.add(fleet.stop);
-  const fronts = await openTlsFronts(fleet, certificate);
+  const fronts = await openTlsTerminators(fleet, certificate);
   cleanup.add(fronts.close);
   const open = (id: string, host: string, port: number) =>
     openMember(fleet.node(id), { listen: { host, port }, path: fronts.socketOf(id), cleanup });
@@ -107,10 +107,10 @@ const asUser = (proxy: RunningProxy) => ({
   },
 });
 
-type Story = (stage: Awaited<ReturnType<typeof openStage>>) => Promise<void>;
+type ProxyTestCase = (stage: Awaited<ReturnType<typeof openStage>>) => Promise<void>;
 
 /** Runs a test on a new stage and cleans up afterwards. */
-export const onStage = (story: Story) => async (): Promise<void> => {
+export const withProxyStage = (story: ProxyTestCase) => async (): Promise<void> => {
   const cleanup = new Cleanup();
   try {
     await story(await openStage(cleanup));
@@ -120,12 +120,13 @@ export const onStage = (story: Story) => async (): Promise<void> => {
 };
 
 /** Registers a test for each case. Six run at a time, because each mostly waits for health checks. */
-export const sideBySide = (stories: Record<string, Story>): void => {
-  const played = new Map<string, Promise<void>>();
+export const testConcurrently = (stories: Record<string, ProxyTestCase>): void => {
+  const results = new Map<string, Promise<void>>();
   const waiting = Object.entries(stories).values();
   const lane = async () => {
-    for (const [title, story] of waiting) await Promise.allSettled([played.set(title, onStage(story)()).get(title)]);
+    for (const [title, story] of waiting)
+      await Promise.allSettled([results.set(title, withProxyStage(story)()).get(title)]);
   };
   beforeAll(() => Promise.all(Array.from({ length: 6 }, lane)));
-  test.each(Object.keys(stories))('%s', (title) => played.get(title));
+  test.each(Object.keys(stories))('%s', (title) => results.get(title));
 };

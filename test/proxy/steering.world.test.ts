@@ -4,13 +4,13 @@ import { describe, expect, test } from '@jest/globals';
 import { seededRandom } from '../../sandbox/world/options.ts';
 import { eventually } from '../support/eventually.ts';
 import { key, type Member } from './member.ts';
-import { onStage, sideBySide } from './stage.ts';
+import { testConcurrently, withProxyStage } from './stage.ts';
 
 /** Connection routing, with a real HAProxy. */
 describe('in isolation, because the new primary must respond within two seconds', () => {
   test(
     'a new proxy waits for every member, even if the old primary responds first',
-    onStage(async ({ east, west, third, all, start }) => {
+    withProxyStage(async ({ east, west, third, all, start }) => {
       await third.promote(2);
       third.setDark(true);
       const proxy = await start({ members: all });
@@ -23,7 +23,7 @@ describe('in isolation, because the new primary must respond within two seconds'
 
   test(
     'a proxy that was cut off during a failover sends nothing to the old primary, even if it recovers first',
-    onStage(async ({ east, west, start }) => {
+    withProxyStage(async ({ east, west, start }) => {
       const proxy = await start();
       const old = await proxy.connectedTo(east);
       for (const member of [east, west]) member.setDark(true);
@@ -39,7 +39,7 @@ describe('in isolation, because the new primary must respond within two seconds'
 });
 
 describe('concurrently', () =>
-  sideBySide({
+  testConcurrently({
     'a long primary outage does not close any connection, whether idle, subscribed, waiting or new': async (stage) => {
       const { east, west, start } = stage;
       const proxy = await start();

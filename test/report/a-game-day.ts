@@ -1,9 +1,9 @@
-import { isoOf } from '../../report/format.ts';
+import { toIsoString } from '../../report/format.ts';
 import type { RunRecord, Source } from '../../report/source.ts';
 import { east, west } from '../support/sessions.ts';
 import { aSource, at, published, run, state } from './a-source.ts';
 
-const iso = (seconds: number): string => isoOf(at(seconds));
+const iso = (seconds: number): string => toIsoString(at(seconds));
 
 /** A lossless switchover during which writes were paused for two seconds. */
 export const move = (to: string, seconds: number, counter: number): RunRecord => {

@@ -1,10 +1,10 @@
-import { isoOf } from '../../report/format.ts';
-import type { Observed, RunRecord, Source } from '../../report/source.ts';
+import { toIsoString } from '../../report/format.ts';
+import type { DrillObservations, RunRecord, Source } from '../../report/source.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 
 /** All times are in seconds after us-east-1 went down. */
 export const at = (seconds: number): number => Date.parse('2026-11-23T12:00:00.000Z') + seconds * 1000;
-const iso = (seconds: number): string => isoOf(at(seconds));
+const iso = (seconds: number): string => toIsoString(at(seconds));
 
 const execution = 'arn:aws:states:us-west-2:111122223333:execution:failover:one';
 const epoch = { counter: 2, region: west };
@@ -129,7 +129,7 @@ export const aSource = (changes: Partial<Source> = {}): Source => ({
 });
 
 /** The data that a drill's clients and servers add to the report. */
-export const observed: Observed = {
+export const observed: DrillObservations = {
   origin: { at: at(0), what: 'the loss of us-east-1' },
   happenings: [{ at: iso(0), until: iso(60), what: 'us-east-1 is cut off from everything', kind: 'trouble' }],
   clients: [

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { stagedWaitOf } from '../../report/compose/waits.ts';
+import { getInjectedOutageWait } from '../../report/compose/waits.ts';
 import { Report } from '../../report/contract.ts';
-import { reportOf } from '../../report/main.ts';
+import { buildReport } from '../../report/main.ts';
 import type { RunRecord } from '../../report/source.ts';
 import { at, heldAt, promoted } from '../functions/game-day/an-outage.ts';
 import { east, west } from '../support/sessions.ts';
@@ -9,7 +9,7 @@ import { aGameDay, move } from './a-game-day.ts';
 import { aSource } from './a-source.ts';
 
 test('a game day report has the verdict, both moves and the criteria', () => {
-  const { json } = reportOf(aGameDay());
+  const { json } = buildReport(aGameDay());
   expect(Report.parse(json)).toMatchObject({
     kind: 'game day',
     verdict: {
@@ -32,7 +32,7 @@ test('a game day report has the verdict, both moves and the criteria', () => {
 });
 
 test('the report shows that the parameter changed and changed back', () => {
-  const { json } = reportOf(aGameDay());
+  const { json } = buildReport(aGameDay());
   const led = json.happenings.flatMap(({ what }) => (what.startsWith('The parameter') ? [what] : []));
   expect(led).toEqual([
     'The parameter in us-east-1 points to us-west-2',
@@ -45,7 +45,7 @@ test('the report shows that the parameter changed and changed back', () => {
 });
 
 test('a switchover report states that no writes were lost, and who requested it', () => {
-  const { json } = reportOf(aSource({ run: move(west, 10, 2) }));
+  const { json } = buildReport(aSource({ run: move(west, 10, 2) }));
   expect(json).toMatchObject({
     kind: 'switchover',
     verdict: {
@@ -75,7 +75,7 @@ test.each([
       output: { ...Object(away.output), outcome: 'lossy' },
     };
     const day = { ...run, output: { ...Object(run.output), outage: { end: 'Promoted', isLossless } } };
-    const { json } = reportOf({ ...rest, run: day, others: [failover, home] });
+    const { json } = buildReport({ ...rest, run: day, others: [failover, home] });
     expect(json.loss.verdict).toBe(verdict);
   },
 );
@@ -87,5 +87,5 @@ test.each([
 ])('if the failover in a staged outage %s, the client wait equals the pause', (_, held, until) => {
   const { run } = aGameDay();
   const state = { ...Object(run.state), movedAway: { isOver: true, execution: '', attempt: 1, held } };
-  expect(stagedWaitOf({ ...run, state })?.until).toBe(until);
+  expect(getInjectedOutageWait({ ...run, state })?.until).toBe(until);
 });

@@ -1,7 +1,7 @@
 import type { GetMetricDataCommandInput, MetricDataQuery } from '@aws-sdk/client-cloudwatch';
 import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
-import type { Place } from '../../report/aws/connect.ts';
+import type { DatastoreRegion } from '../../report/aws/connect.ts';
 import { readMetrics } from '../../report/aws/read-cloudwatch.ts';
 import { west } from '../support/sessions.ts';
 import { at } from './a-source.ts';
@@ -23,8 +23,8 @@ const writesOf = async (clusters: Record<string, Nodes>, hosts = Object.keys(clu
   };
   const send = async ({ input }: { input: GetMetricDataCommandInput }) =>
     input.MetricDataQueries ? { MetricDataResults: input.MetricDataQueries.map(resultOf) } : { ReplicationGroups };
-  const connect: Place['connect'] = (Client, region) => Object.assign(new Client({ region }), { send });
-  const place = { connect, region: west } as Place;
+  const connect: DatastoreRegion['connect'] = (Client, region) => Object.assign(new Client({ region }), { send });
+  const place = { connect, region: west } as DatastoreRegion;
   const metrics = await readMetrics(place, { hosts, window: { from: at(0), to: at(600) }, now: at(600) });
   return metrics.find(({ name }) => name === 'SetTypeCmds')?.points.map(({ value }) => value) ?? [];
 };

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { knownOf } from '../../report/compose/known.ts';
-import { verdictOf } from '../../report/compose/verdict.ts';
+import { extractRunFacts } from '../../report/compose/run-facts.ts';
+import { buildRunVerdict } from '../../report/compose/verdict.ts';
 import { outcome, state } from './a-source.ts';
 
 test.each([
@@ -8,6 +8,6 @@ test.each([
   ['an unknown outcome', { ...outcome, outcome: 'added' }, 'The run has finished'],
 ])('a run from a newer stack is not reported as failed if its result has %s', (_, output, headline) => {
   const run = { name: 'one', region: 'us-west-2', workflow: 'failover', status: 'SUCCEEDED', startedAt: 0 } as const;
-  const known = knownOf({ ...run, steps: [], state, output });
-  expect(verdictOf(known, { loss: { verdict: 'possible' }, waits: [], requests: [] }).headline).toBe(headline);
+  const known = extractRunFacts({ ...run, steps: [], state, output });
+  expect(buildRunVerdict(known, { loss: { verdict: 'possible' }, waits: [], requests: [] }).headline).toBe(headline);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import { Report } from '../../report/contract.ts';
-import { isoOf } from '../../report/format.ts';
-import { htmlOf } from '../../report/html/page.ts';
+import { toIsoString } from '../../report/format.ts';
+import { renderReportHtml } from '../../report/html/page.ts';
 import { size } from '../../report/html/plot.ts';
-import { reportOf } from '../../report/main.ts';
+import { buildReport } from '../../report/main.ts';
 import { aSource, at, observed } from './a-source.ts';
 
-const { json, html } = reportOf(aSource({ observed }));
+const { json, html } = buildReport(aSource({ observed }));
 
 /** Replaces every string in the report, except values that the schema prescribes. */
 const replaced = (value: unknown, text: string): unknown => {
@@ -21,7 +21,7 @@ test('text from AWS or from users cannot inject HTML', () => {
   const { version, plots, happenings } = json;
   const texts = JSON.parse(JSON.stringify(replaced(json, hostile)));
   const dated = { ...texts, version, origin: { at: json.origin.at, what: hostile }, writtenAt: json.writtenAt };
-  const page = htmlOf({
+  const page = renderReportHtml({
     ...dated,
     rehearsal: json.rehearsal,
     waits: json.waits,
@@ -43,7 +43,7 @@ test('text from AWS or from users cannot inject HTML', () => {
 
 test('bidirectional control characters are removed from names', () => {
   const alarms = [{ name: 'safe\u202egnp.exe', region: 'us-west-2', at: at(40), to: 'ALARM' }];
-  const report = reportOf(aSource({ alarms }));
+  const report = buildReport(aSource({ alarms }));
   expect(JSON.stringify(report)).not.toContain('\u202e');
   expect(report.html).toContain('safe gnp.exe');
 });
@@ -55,7 +55,7 @@ test.each([
   [{ endpoint: 'http://127.0.0.1:4566' }, 'Sandbox: '],
   [{}, ''],
 ])('the heading, the title and a ribbon on every page show whether the run was a rehearsal: %#', (changes, label) => {
-  const page = reportOf(aSource(changes)).html;
+  const page = buildReport(aSource(changes)).html;
   const heading = `${label}us-west-2 took over from us-east-1`;
   expect(textOf(page, /<h1>(.*?)<\/h1>/).replaceAll('|', '')).toBe(heading);
   expect(page).toContain(`<title>${heading}`);
@@ -95,9 +95,9 @@ test('each mark on the timeline is placed at its time', () => {
 
 /** The drawn duration of an event that follows the run, on the scale of the run's own bar. */
 const barAfterRun = (kind: 'work' | 'trouble', seconds: number) => {
-  const last = { at: isoOf(at(45)), until: isoOf(at(45 + seconds)), what: 'Last', kind };
-  const run = { at: isoOf(at(0)), until: isoOf(at(45)), what: 'Run', kind: 'work' } as const;
-  const page = htmlOf({ ...json, happenings: [run, last] });
+  const last = { at: toIsoString(at(45)), until: toIsoString(at(45 + seconds)), what: 'Last', kind };
+  const run = { at: toIsoString(at(0)), until: toIsoString(at(45)), what: 'Run', kind: 'work' } as const;
+  const page = renderReportHtml({ ...json, happenings: [run, last] });
   const [first, second] = [...page.matchAll(/<i class="(bar[^"]*)" style="[^"]*width:([\d.]+)%/g)];
   return { class: second?.[1], seconds: (45 * Number(second?.[2])) / Number(first?.[2]) };
 };
@@ -112,7 +112,7 @@ test('an alarm that lasts for hours does not stretch the axis, and its bar shows
 
 test('a plot does not show writes for minutes without data', () => {
   const points = [0, 1, 10, 11].map((minute) => ({ at: at(minute * 60), value: 5 }));
-  const page = reportOf(aSource({ metrics: [{ name: 'SetTypeCmds', region: 'us-east-1', points }] })).html;
+  const page = buildReport(aSource({ metrics: [{ name: 'SetTypeCmds', region: 'us-east-1', points }] })).html;
   expect(textOf(page, /<path class="stroke" d="([^"]+)"/).match(/M/g)).toHaveLength(2);
 });
 
@@ -138,7 +138,7 @@ test('a two-day run with per-minute metrics produces a page of less than 1 MB', 
     value: minute * 997,
   }));
   const metrics = ['us-east-1', 'us-west-2'].map((region) => ({ name: 'SetTypeCmds', region, points }));
-  const long = reportOf(aSource({ metrics }));
+  const long = buildReport(aSource({ metrics }));
   expect(Report.parse(long.json).plots[0]?.series).toHaveLength(2);
   expect(long.html.length).toBeLessThan(1_000_000);
 });

@@ -7,9 +7,9 @@ interface States {
 }
 
 /** The states that take time. The parallel branches of `WarmFunctions` count as one state. */
-const lasting = ({ States }: States): readonly string[] =>
+const timeConsuming = ({ States }: States): readonly string[] =>
   Object.entries(States).flatMap(([name, { Type, Branches = [] }]) => {
-    if (name !== 'WarmFunctions' && Branches.length > 0) return Branches.flatMap(lasting);
+    if (name !== 'WarmFunctions' && Branches.length > 0) return Branches.flatMap(timeConsuming);
     return ['Task', 'Wait', 'Parallel'].includes(Type) ? [name] : [];
   });
 
@@ -17,6 +17,6 @@ test.each(['failover', 'game-day', 'restore'])(
   'the report describes each state of the %s workflow that takes time',
   (workflow) => {
     const definition: States = JSON.parse(readFileSync(`state-machines/${workflow}.asl.json`, 'utf8'));
-    expect(lasting(definition).filter((name) => !phases[name])).toEqual([]);
+    expect(timeConsuming(definition).filter((name) => !phases[name])).toEqual([]);
   },
 );

@@ -1,14 +1,14 @@
 import { expect, test } from '@jest/globals';
-import { stepsIn } from '../../report/aws/read-execution.ts';
+import { extractSteps } from '../../report/aws/read-execution.ts';
 import { lossLine } from '../../report/compose/loss.ts';
 import { Report } from '../../report/contract.ts';
-import { whyFailed, whyUnread } from '../../report/failure.ts';
-import { fromNote } from '../../report/find-run.ts';
-import { reportOf } from '../../report/main.ts';
+import { describeReadError, describeRunError } from '../../report/failure.ts';
+import { runFromJournal } from '../../report/find-run.ts';
+import { buildReport } from '../../report/main.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 import { aSource, at, observed, outcome, run, state } from './a-source.ts';
 
-const jsonOf = (changes: Parameters<typeof aSource>[0] = {}) => reportOf(aSource(changes)).json;
+const jsonOf = (changes: Parameters<typeof aSource>[0] = {}) => buildReport(aSource(changes)).json;
 
 test('a failover report begins with the new primary, the write downtime and the possible loss', () => {
   const report = jsonOf();
@@ -120,7 +120,7 @@ test('if the check before the call blocked the run, the evidence for a promotion
 
 const timedOut = { Error: 'TimeoutError', Cause: JSON.stringify({ errorMessage: '@smithy/node-http-handler - x' }) };
 const withDns = (dns: unknown, error?: typeof timedOut, dnsTarget?: string) =>
-  reportOf(
+  buildReport(
     aSource({
       dnsTarget,
       run: {
@@ -174,7 +174,7 @@ test('the step in which a run was stopped is not listed as done', () => {
 
 test("a step shows its own branch's error, unless a retry succeeded", () => {
   const error = { error: 'Oops', cause: 'why' };
-  const steps = stepsIn(
+  const steps = extractSteps(
     (
       [
         ['TaskStateEntered', 0, { stateEnteredEventDetails: { name: 'A' } }],
@@ -214,8 +214,8 @@ test.each([
   ['InvalidParameterValueException', 'raw', 'AWS rejected the call (InvalidParameterValueException)'],
   ['Runtime.ExitError', 'raw', 'the error was Runtime.ExitError'],
 ])('the error %s is explained in plain words', (name, message, expected) => {
-  expect(whyFailed({ Error: name, Cause: message })).toBe(expected);
-  expect(whyUnread(Object.assign(new Error(message), { name }))).toBe(expected);
+  expect(describeRunError({ Error: name, Cause: message })).toBe(expected);
+  expect(describeReadError(Object.assign(new Error(message), { name }))).toBe(expected);
 });
 
 test.each([
@@ -251,7 +251,7 @@ test('data from an unknown version is omitted, and the rest is reported', () => 
 
 test('for a run from the previous release, the report only has the outcome from the journal', () => {
   const kept = { run: 'one', region: west, workflow: 'failover', endedAt: at(45), outcome: 'lossy' } as const;
-  const report = jsonOf({ run: fromNote({ ...kept, reason: '', counts: true, kept: outcome }) });
+  const report = jsonOf({ run: runFromJournal({ ...kept, reason: '', counts: true, kept: outcome }) });
   expect(report).toMatchObject({
     verdict: {
       headline: 'us-west-2 took over',

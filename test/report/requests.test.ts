@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { reportOf } from '../../report/main.ts';
+import { buildReport } from '../../report/main.ts';
 import type { Step } from '../../report/source.ts';
 import { aSource, at, run, state } from './a-source.ts';
 
@@ -10,7 +10,7 @@ import { aSource, at, run, state } from './a-source.ts';
 const reportAfter = (end: Partial<Step>) => {
   const manual = { ...state.run, trigger: 'manual', requestedBy: 'ada', reason: 'YOUR REASON' };
   const steps = [{ name: 'RequestApproval', from: at(12), ...end }];
-  const asker = {
+  const requestingRun = {
     ...run,
     region: 'eu-central-1',
     endedAt: end.to,
@@ -18,7 +18,9 @@ const reportAfter = (end: Partial<Step>) => {
     state: { run: state.run },
     steps,
   };
-  return reportOf(aSource({ run: { ...run, startedAt: at(25), state: { ...state, run: manual } }, others: [asker] }));
+  return buildReport(
+    aSource({ run: { ...run, startedAt: at(25), state: { ...state, run: manual } }, others: [requestingRun] }),
+  );
 };
 const declined = { Error: 'ApprovalDeclined', Cause: 'bob: YOUR REASON' };
 

@@ -1,16 +1,16 @@
 import { expect, test } from '@jest/globals';
 import { Report } from '../../report/contract.ts';
-import { isoOf } from '../../report/format.ts';
-import { htmlOf } from '../../report/html/page.ts';
-import { reportOf } from '../../report/main.ts';
+import { toIsoString } from '../../report/format.ts';
+import { renderReportHtml } from '../../report/html/page.ts';
+import { buildReport } from '../../report/main.ts';
 import type { RunRecord, Source } from '../../report/source.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 import { aSource, at, published } from './a-source.ts';
 
 const arn = 'arn:aws:states:us-west-2:111122223333:execution:restore:one';
-const openedAt = isoOf(at(10));
+const openedAt = toIsoString(at(10));
 const base = { cache: 'sessions', region: west, replicationGroupId: 'sessions-usw2' };
-const told = { obstacles: [], notes: ['about 4 of 100 keys will have expired'] };
+const notified = { obstacles: [], notes: ['about 4 of 100 keys will have expired'] };
 
 const restore: RunRecord = {
   name: 'one',
@@ -29,7 +29,7 @@ const restore: RunRecord = {
   state: {
     restore: {
       ...base,
-      ...told,
+      ...notified,
       openedAt,
       next: 'create',
       requestedBy: 'ada',
@@ -40,21 +40,21 @@ const restore: RunRecord = {
   },
   output: {
     ...base,
-    ...told,
+    ...notified,
     outcome: 'restored',
     reason: 'it was restored',
     degraded: [],
     backup: 'b1',
     keys: 96,
-    dataFrom: isoOf(at(-7190)),
+    dataFrom: toIsoString(at(-7190)),
     endpoint: 'one.example',
     openedAt,
-    closedAt: isoOf(at(900)),
+    closedAt: toIsoString(at(900)),
   },
 };
 
 test('a restore report shows the age of the data, the missing keys and the client endpoint', () => {
-  const { json, html } = reportOf(aSource({ run: restore, alarms: [] }));
+  const { json, html } = buildReport(aSource({ run: restore, alarms: [] }));
   expect(Report.parse(json)).toMatchObject({
     kind: 'restore',
     verdict: {
@@ -71,7 +71,7 @@ test('a restore report shows the age of the data, the missing keys and the clien
 
 test('the report of a held restore explains why it was held, and does not mention a loss', () => {
   const output = { ...Object(restore.output), outcome: 'held', reason: 'home serves clients', endpoint: undefined };
-  expect(reportOf(aSource({ run: { ...restore, output } })).json).toMatchObject({
+  expect(buildReport(aSource({ run: { ...restore, output } })).json).toMatchObject({
     verdict: { mark: 'quiet', sentences: ['Home serves clients.', expect.any(String)] },
     figures: [],
     loss: { verdict: 'nothing-moved' },
@@ -84,7 +84,7 @@ test.each([
 ])('a restore test report has the measured RTO and RPO, and no loss', (isDataProven, mark, headline) => {
   const measured = { rtoSeconds: 890, rpoSeconds: 7200, isDataProven };
   const output = { ...Object(restore.output), outcome: 'passed', asked: { test: true }, measured, endpoint: undefined };
-  expect(reportOf(aSource({ run: { ...restore, output } })).json).toMatchObject({
+  expect(buildReport(aSource({ run: { ...restore, output } })).json).toMatchObject({
     verdict: { mark, headline },
     figures: [
       { name: 'Recovery time (RTO)', value: '14 min 50 s' },
@@ -96,7 +96,7 @@ test.each([
 });
 
 const lost = { region: east, condition: 'unseen', detail: 'us-east-1 is not responding' };
-const downSince = isoOf(at(-290));
+const downSince = toIsoString(at(-290));
 
 /** Builds the report for that restore, given these initial facts and this result. */
 const reportAfter = (facts: object, result: object = {}, changes: Partial<Source> = {}): Report => {
@@ -107,12 +107,12 @@ const reportAfter = (facts: object, result: object = {}, changes: Partial<Source
     state: { ...state, restore: { ...opened, ...facts } },
     output: { ...Object(restore.output), ...facts, ...result },
   };
-  return Report.parse(reportOf(aSource({ alarms: [], ...changes, run })).json);
+  return Report.parse(buildReport(aSource({ alarms: [], ...changes, run })).json);
 };
 
 /** A Region with one service whose restart has been in this state since the given time. */
 const serviceIn = (region: string, state: 'rolling' | 'follows', seconds: number) => {
-  const restart = { caches: ['sessions'], changedAt: isoOf(at(805)), state, at: isoOf(at(seconds)) };
+  const restart = { caches: ['sessions'], changedAt: toIsoString(at(805)), state, at: toIsoString(at(seconds)) };
   const note = {
     installation: 'one',
     hosts: {},
@@ -134,7 +134,7 @@ test('the write downtime lasts from the first failed check until the published e
       ],
     },
     figures: [{ name: 'Time without writes (RTO)', value: '18 min 20 s' }, {}, { value: '14 min 50 s' }, {}],
-    waits: [{ from: downSince, until: isoOf(at(810)) }],
+    waits: [{ from: downSince, until: toIsoString(at(810)) }],
     stages: [300, 1, 789, 10].map((seconds) => ({ ms: seconds * 1000 })),
   });
 });
@@ -170,7 +170,7 @@ test('a cluster with the same host as its predecessor ends the outage as soon as
   const versions = { [west]: [{ version: 1, at: at(-900), value: JSON.stringify(published(west, 1)) }] };
   const facts = { inUse: { ...lost, region: west, condition: 'dead' }, downSince };
   const { waits } = reportAfter(facts, { endpoint: endpointOf(west) }, { run, published: versions });
-  expect(waits).toMatchObject([{ until: isoOf(at(500)) }]);
+  expect(waits).toMatchObject([{ until: toIsoString(at(500)) }]);
 });
 
 test('a restore that is only recorded in the journal counts until its end', () => {
@@ -202,6 +202,6 @@ test.each([
 test('the report of a restore without a backup says that the cache started empty', () => {
   const report = reportAfter({}, { backup: undefined, dataFrom: undefined, notes: [] });
   expect(report.verdict.headline).toBe('sessions was restored in us-west-2 as an empty cache');
-  expect(htmlOf(report)).toContain('The cache started empty');
-  expect(htmlOf(report)).not.toMatch(/load the backup|Age of the data|have reappeared/);
+  expect(renderReportHtml(report)).toContain('The cache started empty');
+  expect(renderReportHtml(report)).not.toMatch(/load the backup|Age of the data|have reappeared/);
 });

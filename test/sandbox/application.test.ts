@@ -3,27 +3,27 @@ import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { configurationHash } from '../../functions/contract/deployed-settings.ts';
 import { withAddresses } from '../../sandbox/application/addresses.ts';
-import { cautionsOf } from '../../sandbox/application/cautions.ts';
-import { planOf, withService } from '../../sandbox/application/plan.ts';
+import { buildApplicationPlan, withService } from '../../sandbox/application/plan.ts';
 import { startGroup } from '../../sandbox/application/process-group.ts';
-import { rehearsalOf } from '../../sandbox/application/rehearsal.ts';
+import { prepareRehearsal } from '../../sandbox/application/rehearsal.ts';
+import { getRehearsalWarnings } from '../../sandbox/application/warnings.ts';
 import { UsageError } from '../../sandbox/commands/command-line.ts';
-import { playedConfig } from '../../sandbox/commands/played-config.ts';
+import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
 import { isAlive } from '../../sandbox/drill/machine.ts';
 import { eventually } from '../support/eventually.ts';
 
 const listed = withService(demo, 'sessions');
 
 test("the default variables contain the cache's host, and a password only if it has one", async () => {
-  const secured = withService(await playedConfig({ tls: true, clusterMode: true }), 'catalog');
-  expect(planOf(listed, {})).toMatchObject({
+  const secured = withService(await loadSimulatedConfig({ tls: true, clusterMode: true }), 'catalog');
+  expect(buildApplicationPlan(listed, {})).toMatchObject({
     services: ['us-east-1', 'us-west-2'].map((region) => ({
       region,
       secrets: { REDIS_HOST: '/failover/sessions/primary', REDIS_PORT: '/failover/sessions/port' },
     })),
   });
-  expect(planOf(listed, {}).passwords).toEqual({});
-  const { services, passwords } = planOf(secured, {});
+  expect(buildApplicationPlan(listed, {}).passwords).toEqual({});
+  const { services, passwords } = buildApplicationPlan(secured, {});
   expect(services[0]?.secrets).toMatchObject({ REDIS_HOST: '/failover/catalog/configuration' });
   expect(Object.keys(passwords)).toEqual(['REDIS_PASSWORD']);
 });
@@ -35,12 +35,17 @@ test.each([
   ['OTHER=catalog/port', { OTHER: '/failover/catalog/port', REDIS_PORT: '/failover/sessions/port' }],
   ['OTHER=/failover/catalog/region', { OTHER: '/failover/catalog/region' }],
 ])('--env %s adds or replaces a variable', (env, secrets) => {
-  expect(planOf(withService(listed, 'catalog'), { env: [env] }).services[0]).toMatchObject({ secrets });
+  expect(buildApplicationPlan(withService(listed, 'catalog'), { env: [env] }).services[0]).toMatchObject({ secrets });
 });
 
 test('the demo gets a service for each cache that the command reads', () => {
-  const { config } = rehearsalOf(demo, { run: 'app', cache: 'catalog', env: ['A=sessions/primary'], isDemo: true });
-  expect(planOf(config, {}).services).toMatchObject(Array(2).fill({ caches: ['sessions', 'catalog'] }));
+  const { config } = prepareRehearsal(demo, {
+    run: 'app',
+    cache: 'catalog',
+    env: ['A=sessions/primary'],
+    isDemo: true,
+  });
+  expect(buildApplicationPlan(config, {}).services).toMatchObject(Array(2).fill({ caches: ['sessions', 'catalog'] }));
 });
 
 test.each([
@@ -57,7 +62,7 @@ test.each([
   [{ run: undefined, env: ['A=port'] }, /add --run/],
   [{ run: undefined, 'no-peering': true }, /^--no-peering .* add --run/],
 ])("with a user's configuration, %j produces a one-line error", (flags, line) => {
-  const read = () => rehearsalOf(listed, { run: 'app', isDemo: false, ...flags });
+  const read = () => prepareRehearsal(listed, { run: 'app', isDemo: false, ...flags });
   expect(read).toThrow(UsageError);
   expect(read).toThrow(line);
 });
@@ -86,9 +91,9 @@ test.each([
   ['an inherited URL alongside another', listed, { ...alone, env: ['URL=url'] }, real, [cutOff, /inherits REDIS_URL/]],
   ['an inherited URL that is replaced', listed, { ...alone, env: ['REDIS_URL=url'] }, real, [cutOff]],
 ])('the startup warnings for %s do not reveal any inherited value', (_, config, flags, inherited, expected) => {
-  const said = cautionsOf(config, flags, inherited);
-  expect(said).toMatchObject(expected.map((words) => ({ text: expect.stringMatching(words) })));
-  expect(JSON.stringify(said)).not.toMatch(/secret|real\.example/);
+  const warningsFor = getRehearsalWarnings(config, flags, inherited);
+  expect(warningsFor).toMatchObject(expected.map((words) => ({ text: expect.stringMatching(words) })));
+  expect(JSON.stringify(warningsFor)).not.toMatch(/secret|real\.example/);
 });
 
 const started = async (command: string) => {
@@ -113,7 +118,7 @@ test('a child of the shell can finish its work after SIGTERM, even if its Region
 });
 
 test.each(['serverless', 'node'] as const)('the demo as %s is valid and has the deployed hash', async (cacheKind) => {
-  const config = await playedConfig({ cacheKind, tls: true });
+  const config = await loadSimulatedConfig({ cacheKind, tls: true });
   expect(config.backups?.catalog?.kind).toBe(cacheKind);
   expect(configurationHash(defineConfig(Object(config)))).toBe(configurationHash(config));
 });

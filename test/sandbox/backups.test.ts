@@ -11,7 +11,7 @@ const delays = { snapshot: 60_000, exportSnapshot: 30_000, createCluster: 300_00
 const content = { plain: 'kept', 'with an end': 'kept too' };
 
 /** A bucket policy that gives ElastiCache in a Region full access. */
-const letIn = (region: string) => ({
+const allowElastiCache = (region: string) => ({
   Statement: {
     Effect: 'Allow',
     Action: 's3:*',
@@ -31,7 +31,7 @@ const cacheToBackUp = ({
   const s3 = createS3({ ...core, authorize: () => ({ allowed: true }) });
   for (const region of ['us-east-1', 'us-west-2']) {
     s3.ensureBucket({ name: `backups-${region}`, region, versioned: true, replication: [] });
-    s3.setBucketPolicy(`backups-${region}`, letIn(region));
+    s3.setBucketPolicy(`backups-${region}`, allowElastiCache(region));
   }
   const elasticache = createElasticache({ ...core, random: () => 0, s3, backing: redis, delays, behaviour });
   elasticache.addReplicationGroup(spec);
@@ -73,7 +73,7 @@ const cacheToBackUp = ({
   };
 };
 
-const order = (more: Partial<CreateReplicationGroupMessage> = {}) => ({
+const createRequest = (more: Partial<CreateReplicationGroupMessage> = {}) => ({
   ReplicationGroupId: 'restored',
   ReplicationGroupDescription: 'restored',
   EngineVersion: '8.0',
@@ -93,22 +93,28 @@ test('a snapshot is taken, exported to S3, and restored in the other Region unde
   await call('DeleteSnapshot', { SnapshotName: 'monday' });
   await expect(snapshot()).rejects.toMatchObject({ code: 'SnapshotNotFoundFault' });
 
-  await west('CreateReplicationGroup', order({ SnapshotArns: await backUp() }));
+  await west('CreateReplicationGroup', createRequest({ SnapshotArns: await backUp() }));
   expect(await status()).toBe('creating');
   await clock.advance(300_000);
   expect(await status()).toBe('available');
   expect(Object.keys(content).map((key) => redis.truth.has(restored, key))).toEqual([true, true]);
-  expect(redis.truth.takesWrites(restored)).toBe(true);
+  expect(redis.truth.acceptsWrites(restored)).toBe(true);
 });
 
 test('in cluster mode, an export has one file per shard, and a restore puts every key into its slot', async () => {
   const { clock, redis, west, backUp } = cacheToBackUp({ shards: 2 });
   const SnapshotArns = await backUp();
   const AutomaticFailoverEnabled = true;
-  const without = west('CreateReplicationGroup', order({ SnapshotArns, NumNodeGroups: 2, AutomaticFailoverEnabled }));
+  const without = west(
+    'CreateReplicationGroup',
+    createRequest({ SnapshotArns, NumNodeGroups: 2, AutomaticFailoverEnabled }),
+  );
   await expect(without).rejects.toMatchObject({ code: 'InvalidParameterCombination' });
   const NodeGroupConfiguration = ['0-8191', '8192-16383'].map((Slots) => ({ Slots, ReplicaCount: 1 }));
-  await west('CreateReplicationGroup', order({ SnapshotArns, NodeGroupConfiguration, AutomaticFailoverEnabled }));
+  await west(
+    'CreateReplicationGroup',
+    createRequest({ SnapshotArns, NodeGroupConfiguration, AutomaticFailoverEnabled }),
+  );
   await clock.advance(300_000);
   expect(Object.keys(content).map((key) => redis.truth.has(restored, key))).toEqual([true, true]);
 });
@@ -119,9 +125,9 @@ test('an export is rejected if the bucket is missing, in another Region, not wri
   await clock.advance(60_000);
   await expect(toBucket('none')).rejects.toThrow('The S3 bucket none does not exist.');
   await expect(toBucket('backups-us-west-2')).rejects.toThrow('is outside of the region.');
-  s3.setBucketPolicy('backups-us-east-1', letIn('us-west-2'));
+  s3.setBucketPolicy('backups-us-east-1', allowElastiCache('us-west-2'));
   await expect(toBucket()).rejects.toThrow('ElastiCache has not been granted READ permissions');
-  s3.setBucketPolicy('backups-us-east-1', letIn('us-east-1'));
+  s3.setBucketPolicy('backups-us-east-1', allowElastiCache('us-east-1'));
   await toBucket();
   await clock.advance(30_000);
   await expect(toBucket()).rejects.toThrow('already contains an object with key catalog/monday-0001.rdb.');
@@ -133,7 +139,7 @@ test('a restore fails if the file is not a backup or AWS has no capacity', async
   const key = { bucket: 'backups-us-west-2', key: 'a' };
   const SnapshotArns = ['arn:aws:s3:::backups-us-west-2/a'];
   const create = (CacheNodeType?: string) =>
-    west('CreateReplicationGroup', order({ SnapshotArns, ...(CacheNodeType && { CacheNodeType }) }));
+    west('CreateReplicationGroup', createRequest({ SnapshotArns, ...(CacheNodeType && { CacheNodeType }) }));
   await expect(create()).rejects.toThrow('The S3 object backups-us-west-2/a does not exist.');
   s3.write(key, { size: 1, etag: '"1"', bytes: () => Buffer.from('no RDB') });
   await expect(create()).rejects.toMatchObject({ code: 'InsufficientCacheClusterCapacity' });

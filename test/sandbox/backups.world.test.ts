@@ -5,7 +5,7 @@ import { createS3 } from '../../sandbox/aws/services/s3.ts';
 import { realClock } from '../../sandbox/clock.ts';
 import { History } from '../../sandbox/history.ts';
 import { Network } from '../../sandbox/network.ts';
-import { startWorldRedis } from '../../sandbox/world/redis-of-world.ts';
+import { startWorldRedis } from '../../sandbox/world/redis-servers.ts';
 import { callService } from '../support/call-service.ts';
 import { eventually } from '../support/eventually.ts';
 
@@ -59,9 +59,9 @@ test("a restored cache has the backup's data, with the same expiry times", async
   await call('CopySnapshot', { SourceSnapshotName: 'monday', TargetSnapshotName: 'monday', TargetBucket: 'backups' });
   await eventually(async () => s3.read({ bucket: 'backups', key: 'monday-0001.rdb' }) !== undefined);
 
-  const order = { ReplicationGroupId: 'restored', ReplicationGroupDescription: 'of monday', Port: port };
+  const createRequest = { ReplicationGroupId: 'restored', ReplicationGroupDescription: 'of monday', Port: port };
   const SnapshotArns = ['arn:aws:s3:::backups/monday-0001.rdb'];
-  await call('CreateReplicationGroup', { ...order, SnapshotArns, NumCacheClusters: 2 });
+  await call('CreateReplicationGroup', { ...createRequest, SnapshotArns, NumCacheClusters: 2 });
   const groups = async () =>
     JSON.stringify(await call('DescribeReplicationGroups', { ReplicationGroupId: 'restored' }));
   await eventually(async () => (await groups()).includes('"Status":"available"'));
@@ -74,7 +74,7 @@ test("a restored cache has the backup's data, with the same expiry times", async
 
   s3.write({ bucket: 'backups', key: 'other' }, { size: 6, etag: '"1"', bytes: () => Buffer.from('no RDB') });
   await call('CreateReplicationGroup', {
-    ...order,
+    ...createRequest,
     ReplicationGroupId: 'broken',
     SnapshotArns: ['arn:aws:s3:::backups/other'],
   });

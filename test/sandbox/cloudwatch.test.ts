@@ -1,8 +1,8 @@
 import type { PutMetricAlarmCommandInput } from '@aws-sdk/client-cloudwatch';
 import { expect, test } from '@jest/globals';
 import type { CloudWatchAlarmEvent } from 'aws-lambda';
-import { holds, parseAlarmRule } from '../../sandbox/aws/services/cloudwatch/alarm-rule.ts';
-import { judge, type TreatMissingData } from '../../sandbox/aws/services/cloudwatch/evaluation.ts';
+import { evaluateAlarmRule, parseAlarmRule } from '../../sandbox/aws/services/cloudwatch/alarm-rule.ts';
+import { evaluateRange, type TreatMissingData } from '../../sandbox/aws/services/cloudwatch/evaluation.ts';
 import { embeddedMetrics } from '../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
 import {
   createCloudwatch,
@@ -146,9 +146,9 @@ test.each([
   ['- - - X 0', 1, ['OK', 'OK', 'OK', 'OK']],
 ])('an alarm on 3 of 3 data points evaluates "%s", with %d missing points filled in, as %j', (row, filled, states) => {
   const range = row.split(' ').map((point) => (point === '-' ? undefined : point === 'X'));
-  const judged = treatments.map((treatMissingData) => judge(range, { m: 3, n: 3, treatMissingData }));
-  expect(judged.map(({ state }) => state)).toEqual(states);
-  expect(judged[0]?.filled).toBe(filled);
+  const evaluated = treatments.map((treatMissingData) => evaluateRange(range, { m: 3, n: 3, treatMissingData }));
+  expect(evaluated.map(({ state }) => state)).toEqual(states);
+  expect(evaluated[0]?.filled).toBe(filled);
 });
 
 /** The rule of the demo's composite alarm, with two children that have no data. */
@@ -257,7 +257,7 @@ test.each([
   ['AT_LEAST(2, NOT OK, (a, o, i))', true],
   ['AT_LEAST(33%, ALARM, (a, o, i))', true],
 ])('the alarm rule %s is %s', (text, expected) => {
-  expect(holds(parseAlarmRule(text), (name) => statesOfAlarms[name as 'a'])).toBe(expected);
+  expect(evaluateAlarmRule(parseAlarmRule(text), (name) => statesOfAlarms[name as 'a'])).toBe(expected);
 });
 
 test('Lambda receives a metric alarm event with every documented key', async () => {

@@ -48,8 +48,10 @@ test('a changed record appears in the next response', async () => {
   await change(['DELETE', cname(EAST)], ['CREATE', cname(WEST)]);
 
   expect(await client.resolve4('sessions.example.internal')).toEqual(['127.0.2.1']);
-  const noted = history.entries.filter(({ name }) => name === 'dns:AnswerChanged').map(({ detail }) => detail?.answers);
-  expect(noted).toEqual([
+  const recorded = history.entries
+    .filter(({ name }) => name === 'dns:AnswerChanged')
+    .map(({ detail }) => detail?.answers);
+  expect(recorded).toEqual([
     [`sessions.example.internal CNAME "${EAST}"`, `${EAST} A "127.0.1.1"`],
     [`sessions.example.internal CNAME "${WEST}"`, `${WEST} A "127.0.2.1"`],
   ]);

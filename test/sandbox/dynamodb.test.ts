@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { journal } from '../../functions/aws/journal.ts';
-import type { Asked } from '../../functions/contract/approval.ts';
+import type { ApprovalTerms } from '../../functions/contract/approval.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Journal } from '../../functions/ports.ts';
 import type { Operation } from '../../sandbox/aws/service.ts';
@@ -112,7 +112,7 @@ const intent = fc.record({
   replaces: fc.constant(['one.example', 'two.example']).map((hosts) => [...hosts]),
 });
 
-const asked = fc.constant<Asked>({
+const asked = fc.constant<ApprovalTerms>({
   action: 'promote',
   datastore: 'sessions',
   target: region,
@@ -149,12 +149,12 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.tuple(epoch, minute).map(
     ([of, verifiedAt]): Act =>
       (it, datastore) =>
-        it.noteProgress(datastore, of, { verifiedAt }),
+        it.recordProgress(datastore, of, { verifiedAt }),
   ),
   fc.tuple(epoch, minute).map(
     ([of, publishedAt]): Act =>
       (it, datastore) =>
-        it.noteProgress(datastore, of, { publishedAt }),
+        it.recordProgress(datastore, of, { publishedAt }),
   ),
   epoch.map(
     (of): Act =>
@@ -174,7 +174,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.tuple(owner, minute).map(
     ([by, declinedAt]): Act =>
       (it, datastore) =>
-        it.noteDecline(datastore, by, declinedAt),
+        it.recordDecline(datastore, by, declinedAt),
   ),
   fc.tuple(owner, minute).map(
     ([by, at]): Act =>
@@ -184,7 +184,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.tuple(epoch, minute, request).map(
     ([of, calledAt, approval]): Act =>
       (it, datastore) =>
-        it.noteSeparation(datastore, of, { calledAt, approval }),
+        it.recordSeparation(datastore, of, { calledAt, approval }),
   ),
   fc.constant<Act>((it, datastore) => it.readIncident(datastore)),
   minute.map(

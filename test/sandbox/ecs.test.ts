@@ -13,11 +13,11 @@ const start = Date.parse('2026-11-23T08:00:00Z');
 /** A service whose tasks run with the host `old`. The parameter has just changed to `new`. */
 const setUp = async (settings: Partial<ServiceSettings> = {}) => {
   const clock = manualClock(start);
-  const region = { host: 'old' as string | undefined, isDark: false };
+  const region = { host: 'old' as string | undefined, isUnreachable: false };
   const ecs = createEcs({
     clock,
     history: new History(clock),
-    network: { isDark: () => region.isDark },
+    network: { isUnreachable: () => region.isUnreachable },
     account: '111122223333',
     parameter: () => region.host,
   });
@@ -138,11 +138,11 @@ test.each([false, true])(
 
 test('an unreachable Region does not replace its dead tasks until it recovers', async () => {
   const { ecs, pass, region, hosts } = await setUp();
-  region.isDark = true;
+  region.isUnreachable = true;
   ecs.killTasks(web);
   await pass(5 * minute);
   expect(hosts()).toEqual([]);
-  region.isDark = false;
+  region.isUnreachable = false;
   await pass(1000);
   expect(hosts()).toEqual(['new', 'new']);
 });

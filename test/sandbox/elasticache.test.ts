@@ -4,7 +4,7 @@ import {
   type ClusterRef,
   createElasticache,
   type ElastiCacheOptions,
-  nullBacking,
+  nullDataPlane,
 } from '../../sandbox/aws/services/elasticache.ts';
 import { createS3 } from '../../sandbox/aws/services/s3.ts';
 import { History } from '../../sandbox/history.ts';
@@ -51,7 +51,7 @@ const twoRegions = ({
     s3: createS3({ clock, history, network, account: '111122223333', authorize: () => ({ allowed: true }) }),
     delays,
     backing: {
-      ...nullBacking,
+      ...nullDataPlane,
       promote: async ({ id }) => void driven.push(`promote ${id}`),
       demote: async ({ id }, primary) => void driven.push(`demote ${id} to copy ${primary.id}`),
       separate: async ({ id }) => void driven.push(`separate ${id}`),
@@ -147,11 +147,11 @@ test('with `primary-first`, the old primary becomes a replica before the target 
 test('with health checks that write, a primary that misses three is replaced, even during a failover', async () => {
   const asked: string[] = [];
   const inRegion = {
-    answersWrite: ({ id }: ClusterRef) => asked.push(id) === 1,
+    respondsToWrites: ({ id }: ClusterRef) => asked.push(id) === 1,
     failover: ({ id }: ClusterRef) => void asked.push(`replaced ${id}`),
   };
   const world = twoRegions({
-    backing: { ...nullBacking, inRegion },
+    backing: { ...nullDataPlane, inRegion },
     behaviour: { healthChecks: 'write' },
     delays: { ...delays, promotionWritable: 45_000 },
   });

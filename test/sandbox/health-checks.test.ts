@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { createRoute53 } from '../../sandbox/aws/services/route53.ts';
-import { contentOf, createS3 } from '../../sandbox/aws/services/s3.ts';
+import { contentFromBytes, createS3 } from '../../sandbox/aws/services/s3.ts';
 import { createResolver } from '../../sandbox/dns.ts';
 import { History } from '../../sandbox/history.ts';
 import { createIam } from '../../sandbox/iam.ts';
@@ -44,7 +44,12 @@ const aPair = ({ range = '15.177.0.0/18', host = `flags.s3.${region}.amazonaws.c
     await clock.advance(ms);
     return resolver.resolve('a.example.internal', 'CNAME').answers[0]?.data;
   };
-  return { network, s3, after, raise: () => s3.write({ bucket: 'flags', key: 'flag' }, contentOf(new Uint8Array())) };
+  return {
+    network,
+    s3,
+    after,
+    raise: () => s3.write({ bucket: 'flags', key: 'flag' }, contentFromBytes(new Uint8Array())),
+  };
 };
 
 test('a new inverted check is unhealthy, and then follows its endpoint after the delay, even without us-east-1', async () => {

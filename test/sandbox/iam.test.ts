@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { ServiceId } from '../../sandbox/aws/service.ts';
-import { accessOf, judge as judgeCall, type Site } from '../../sandbox/iam/actions.ts';
+import { type IamCallContext, authorizeCall as judgeCall, listRequiredAccess } from '../../sandbox/iam/actions.ts';
 import { createIam } from '../../sandbox/iam.ts';
 
 const ARN = 'arn:aws:iam::111122223333:role/r';
@@ -8,7 +8,7 @@ const PARAMETER = 'arn:aws:ssm:us-west-2:111122223333:parameter/failover/session
 const role = { kind: 'role', roleArn: ARN } as const;
 type Raw = Record<string, unknown>;
 
-const judge = (
+const evaluatePolicy = (
   statements: readonly Raw[],
   access: Partial<{ action: string; resource: string; conditions: Record<string, string | string[]> }> = {},
 ) => {
@@ -45,7 +45,7 @@ test.each([
   ['a variable without a value', [allow({ Resource: `${PARAMETER}*\${aws:SourceArn}` })], false],
 ] as const)('the policy is evaluated as in AWS: %s', (_, statements, allowed) => {
   const conditions = { 'aws:RequestedRegion': 'us-west-2' };
-  expect(judge(statements, { conditions }).allowed).toBe(allowed);
+  expect(evaluatePolicy(statements, { conditions }).allowed).toBe(allowed);
 });
 
 const KEY = 'aws:RequestedRegion';
@@ -77,20 +77,26 @@ test.each([
   ['StringEquals', { 'aws:ResourceTag/team': 'x' }, one, false],
 ] as const)('the condition %s %j with the context %j is true: %s', (operator, block, conditions, allowed) => {
   const statement = allow({ Condition: { [operator]: block } });
-  expect(judge([statement], { conditions: conditions as Record<string, string | string[]> }).allowed).toBe(allowed);
+  expect(evaluatePolicy([statement], { conditions: conditions as Record<string, string | string[]> }).allowed).toBe(
+    allowed,
+  );
 });
 
 test("a denial gives the reason in AWS's words, or reports what the sandbox cannot evaluate", () => {
-  expect(judge([])).toEqual({
+  expect(evaluatePolicy([])).toEqual({
     allowed: false,
     resource: PARAMETER,
     reason: 'because no identity-based policy allows the ssm:GetParameter action',
   });
-  expect(judge([allow(), deny()])).toMatchObject({ reason: 'with an explicit deny in an identity-based policy' });
-  expect(judge([allow(), allow({ Condition: { DateLessThan: { [KEY]: 'x' } } })], { conditions: one })).toMatchObject({
+  expect(evaluatePolicy([allow(), deny()])).toMatchObject({
+    reason: 'with an explicit deny in an identity-based policy',
+  });
+  expect(
+    evaluatePolicy([allow(), allow({ Condition: { DateLessThan: { [KEY]: 'x' } } })], { conditions: one }),
+  ).toMatchObject({
     reason: 'because the sandbox does not evaluate the condition operator DateLessThan',
   });
-  expect(judge([allow({ Condition: { Bool: { 'aws:MultiFactorAuthPresent': 'true' } } })])).toMatchObject({
+  expect(evaluatePolicy([allow({ Condition: { Bool: { 'aws:MultiFactorAuthPresent': 'true' } } })])).toMatchObject({
     reason: 'because the sandbox does not support the condition key aws:MultiFactorAuthPresent',
   });
 });
@@ -109,7 +115,7 @@ test('a withdrawn statement grants nothing until it is restored', () => {
 const ACCOUNT = '111122223333';
 const STATE_MACHINE = `arn:aws:states:us-west-2:${ACCOUNT}:stateMachine:failover`;
 
-const site = (name: string, more: Partial<Site> = {}): Site => {
+const site = (name: string, more: Partial<IamCallContext> = {}): IamCallContext => {
   const [service, operation = ''] = name.split(':');
   return { service: service as ServiceId, operation, region: 'us-west-2', account: ACCOUNT, principal: role, ...more };
 };
@@ -168,12 +174,12 @@ test.each([
   ],
 ] as const)('the call %s %j needs permission for %s', (name, input, action, resources) => {
   const stateMachineOf = (token: string) => (token === 'known' ? STATE_MACHINE : undefined);
-  expect(accessOf(site(name, { stateMachineOf }), input)).toMatchObject([{ action, resources }]);
+  expect(listRequiredAccess(site(name, { stateMachineOf }), input)).toMatchObject([{ action, resources }]);
 });
 
 test('an export needs permissions for its bucket, and a new cluster needs them for its files and network', () => {
   const others = (name: string, input: object) =>
-    accessOf(site(name), input)?.flatMap(({ action }) => (name === action ? [] : [action]));
+    listRequiredAccess(site(name), input)?.flatMap(({ action }) => (name === action ? [] : [action]));
   const copy = { SourceSnapshotName: 's', TargetSnapshotName: 's' };
   expect(others('elasticache:CopySnapshot', copy)).toEqual([]);
   const exported = others('elasticache:CopySnapshot', { ...copy, TargetBucket: 'b' });
@@ -187,7 +193,7 @@ test("condition keys are taken from the call's input", () => {
   const change = (Action: string, Name: string, Type: string) => ({ Action, ResourceRecordSet: { Name, Type } });
   const Changes = [change('DELETE', 'Sessions.Example.Internal.', 'CNAME'), change('CREATE', '*.ü.x', 'TXT')];
   const input = { HostedZoneId: 'Z1', ChangeBatch: { Changes } };
-  expect(accessOf(site('route53:ChangeResourceRecordSets', { region: 'us-east-1' }), input)).toEqual([
+  expect(listRequiredAccess(site('route53:ChangeResourceRecordSets', { region: 'us-east-1' }), input)).toEqual([
     {
       action: 'route53:ChangeResourceRecordSets',
       resources: [zone],
@@ -205,7 +211,7 @@ test("condition keys are taken from the call's input", () => {
       },
     },
   ]);
-  const conditionsOf = (name: string, given: unknown) => accessOf(site(name), given)?.[0]?.conditions;
+  const conditionsOf = (name: string, given: unknown) => listRequiredAccess(site(name), given)?.[0]?.conditions;
   expect(conditionsOf('monitoring:PutMetricData', { Namespace: 'N' })).toMatchObject({ 'cloudwatch:namespace': 'N' });
   expect(conditionsOf('ssm:PutParameter', { Name: 'a', Overwrite: true })).toMatchObject({ 'ssm:Overwrite': 'true' });
 });

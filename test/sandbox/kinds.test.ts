@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { layoutOfKind } from '../../sandbox/aws/services/elasticache/names.ts';
+import { getLayoutForKind } from '../../sandbox/aws/services/elasticache/names.ts';
 import { type Behaviour, createElasticache } from '../../sandbox/aws/services/elasticache.ts';
 import { createS3 } from '../../sandbox/aws/services/s3.ts';
 import { modelWorld } from '../simulation/redis/model-stage.ts';
@@ -21,7 +21,7 @@ const monday = { ServerlessCacheSnapshotName: 'monday' };
 
 /** A cache of this kind on the Redis model, and a bucket. `finish` makes a call and waits for its effect. */
 const accountWith = (kind: 'node' | 'serverless', behaviour: Partial<Behaviour> = {}) => {
-  const spec = { ...home, ...layoutOfKind(kind), tls: kind === 'serverless', tags: { team: 'shop' } };
+  const spec = { ...home, ...getLayoutForKind(kind), tls: kind === 'serverless', tags: { team: 'shop' } };
   const { clock, history, network, redis } = modelWorld({
     datastores: [{ clusters: [{ ...spec, password: 'secret' }], primary: home, content }],
   });
@@ -49,7 +49,7 @@ const accountWith = (kind: 'node' | 'serverless', behaviour: Partial<Behaviour> 
   return { clock, redis, s3, elasticache, call, finish, keys, take, backUp };
 };
 
-const order = (more: object = {}) => ({ ServerlessCacheName: 'restored', Engine: 'valkey', ...more });
+const createRequest = (more: object = {}) => ({ ServerlessCacheName: 'restored', Engine: 'valkey', ...more });
 const arnOf = (resource: string) => ({ ResourceName: `arn:aws:elasticache:us-east-1:111122223333:${resource}` });
 const tags = { TagList: [{ Key: 'team', Value: 'shop' }] };
 
@@ -103,7 +103,7 @@ test.each([
   ['unexpected', ['monday/parts/0001.gz']],
 ] as const)('an export with the layout %s is restored with all keys', async (serverlessExport, files) => {
   const { redis, finish, keys, backUp } = accountWith('serverless', { serverlessExport });
-  await finish('CreateServerlessCache', order({ SnapshotArnsToRestore: await backUp() }));
+  await finish('CreateServerlessCache', createRequest({ SnapshotArnsToRestore: await backUp() }));
   expect(await keys()).toEqual(files);
   expect(redis.truth.keys(restored)).toBe(6);
 });
@@ -132,8 +132,8 @@ test.each([
   ['first-file', 'available', 2],
 ] as const)('a creation from S3 that is %s ends as %s, with %i keys', async (serverlessFromS3, Status, keys) => {
   const { redis, call, finish, backUp } = accountWith('serverless', { serverlessExport: 'several', serverlessFromS3 });
-  await finish('CreateServerlessCache', order({ SnapshotArnsToRestore: await backUp() }));
-  expect(await call('DescribeServerlessCaches', order())).toMatchObject({ ServerlessCaches: [{ Status }] });
+  await finish('CreateServerlessCache', createRequest({ SnapshotArnsToRestore: await backUp() }));
+  expect(await call('DescribeServerlessCaches', createRequest())).toMatchObject({ ServerlessCaches: [{ Status }] });
   expect(redis.truth.keys(restored)).toBe(keys);
 });
 
@@ -148,7 +148,7 @@ test.each<[object, Partial<Behaviour>, string]>([
   [file, {}, 'none.rdb does not exist'],
   [file, { serverlessFromS3: 'refused' }, 'is not the ARN of a snapshot'],
 ])('the serverless cache %j is rejected, given %j', async (more, behaviour, message) => {
-  await expect(accountWith('serverless', behaviour).call('CreateServerlessCache', order(more))).rejects.toThrow(
+  await expect(accountWith('serverless', behaviour).call('CreateServerlessCache', createRequest(more))).rejects.toThrow(
     message,
   );
 });
@@ -161,8 +161,8 @@ test('a Region allows 40 serverless caches, and each allows 24 snapshots per day
   }
   await expect(take()).rejects.toMatchObject({ code: 'ServerlessCacheSnapshotQuotaExceededFault' });
   for (let count = 1; count < 40; count += 1)
-    await call('CreateServerlessCache', order({ ServerlessCacheName: `c${count}` }));
-  await expect(call('CreateServerlessCache', order())).rejects.toMatchObject({
+    await call('CreateServerlessCache', createRequest({ ServerlessCacheName: `c${count}` }));
+  await expect(call('CreateServerlessCache', createRequest())).rejects.toMatchObject({
     code: 'ServerlessCacheQuotaForCustomerExceededFault',
   });
 });

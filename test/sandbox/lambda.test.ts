@@ -4,7 +4,7 @@ import path from 'node:path';
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
-import { createFront, type Listening } from '../../sandbox/aws/front.ts';
+import { createFront, type FrontServer } from '../../sandbox/aws/front.ts';
 import type { Service } from '../../sandbox/aws/service.ts';
 import { createLambdaService } from '../../sandbox/aws/services/lambda.ts';
 import { realClock } from '../../sandbox/clock.ts';
@@ -38,7 +38,7 @@ let network: Network;
 let lines: string[];
 let dropped: unknown[];
 let runtime: LambdaRuntime;
-let front: Listening;
+let front: FrontServer;
 let client: LambdaClient;
 
 beforeAll(async () => {

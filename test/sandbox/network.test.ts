@@ -75,7 +75,7 @@ afterEach(async () => {
 });
 
 /** A server that echoes each chunk in upper case and records what it received. */
-const shoutingServer = async () => {
+const upperCaseEchoServer = async () => {
   const heard: string[] = [];
   const sockets = new Set<Socket>();
   const server: Server = createServer({ allowHalfOpen: true }, (socket) => {
@@ -98,7 +98,7 @@ const shoutingServer = async () => {
 
 const opened = async () => {
   const network = new Network(['us-east-1', 'us-west-2'], new History(manualClock()));
-  const server = await shoutingServer();
+  const server = await upperCaseEchoServer();
   const one: Relay = await relay({
     listen: { host: '127.0.0.1', port: 0 },
     target: () => ({ host: '127.0.0.1', port: server.port }),

@@ -8,7 +8,7 @@ import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Redis, type RedisOptions } from 'ioredis';
 import demo from '../../failover.config.ts';
-import type { AddressCard } from '../../sandbox/commands/address-card.ts';
+import type { SandboxConnectionInfo } from '../../sandbox/commands/connection-info.ts';
 import { descendants, isAlive } from '../../sandbox/drill/machine.ts';
 import { runGdf } from '../cli/run-gdf.ts';
 import { run, sandbox } from '../script/run-script.ts';
@@ -46,7 +46,7 @@ writeFileSync(
 
 /** The tests share one `sandbox up`, because it takes seconds to start. The last test stops it. */
 let child: ChildProcess;
-let card: AddressCard;
+let card: SandboxConnectionInfo;
 beforeAll(async () => {
   const args = ['sandbox/main.ts', 'up', '--json', '--port', '0', '--config', file];
   const started = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });

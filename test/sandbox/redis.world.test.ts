@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Redis } from 'ioredis';
-import { createElasticache, noDelays, nullBacking } from '../../sandbox/aws/services/elasticache.ts';
+import { createElasticache, noDelays, nullDataPlane } from '../../sandbox/aws/services/elasticache.ts';
 import { createS3 } from '../../sandbox/aws/services/s3.ts';
 import { realClock } from '../../sandbox/clock.ts';
 import { History } from '../../sandbox/history.ts';
@@ -56,7 +56,7 @@ test('after a Region outage, the other Region is promoted, and the old primary r
     account: '111122223333',
     random: Math.random,
     s3: createS3({ clock: realClock, history, network, account: '111122223333', authorize: () => ({ allowed: true }) }),
-    backing: { ...nullBacking, ...redis },
+    backing: { ...nullDataPlane, ...redis },
     delays: noDelays,
   });
   for (const cluster of [east, west]) elasticache.addReplicationGroup(cluster);

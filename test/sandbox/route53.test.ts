@@ -1,5 +1,15 @@
 import { expect, test } from '@jest/globals';
-import { type Change, cname, EAST, expectRefused, set, txt, WEST, ZONE, zoneUnderTest } from './zone-under-test.ts';
+import {
+  type Change,
+  cname,
+  EAST,
+  expectBatchRejected,
+  set,
+  txt,
+  WEST,
+  ZONE,
+  zoneUnderTest,
+} from './zone-under-test.ts';
 
 test('one batch replaces the old record and its epoch', async () => {
   const { change, list, call, history } = zoneUnderTest();
@@ -92,5 +102,5 @@ test.each<[string, Change[], ...string[]]>([
     'RRSet with DNS name a.example.com. is not permitted in zone example.internal.',
   ],
 ])('Route 53 rejects %s with InvalidChangeBatch', async (_, changes, ...messages) => {
-  await expectRefused(changes, messages);
+  await expectBatchRejected(changes, messages);
 });

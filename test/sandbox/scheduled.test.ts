@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import { createIam } from '../../sandbox/iam.ts';
-import { scheduledTargets } from '../../sandbox/world/scheduled.ts';
+import { createScheduleInvoker } from '../../sandbox/world/scheduled.ts';
 
 test('a schedule starts a state machine with its input, if its role allows that', async () => {
   const started: unknown[] = [];
   const operations = { StartExecution: (input: unknown) => started.push(input) };
   const { allow, authorize } = createIam();
-  const start = scheduledTargets({
+  const start = createScheduleInvoker({
     invokeAs: () => Promise.reject(new Error('the target is not a function')),
     states: { service: { id: 'states', operations } },
     authorize,

@@ -55,8 +55,8 @@ test('a SecureString stays encrypted without decryption, and never appears in th
   const { history, west } = setUp();
   await west('PutParameter', { Name: '/auth', Value: 'hunter2', Type: 'SecureString' });
 
-  const sealed = await west('GetParameter', { Name: '/auth' });
-  expect(JSON.stringify(sealed)).not.toContain('hunter2');
+  const encrypted = await west('GetParameter', { Name: '/auth' });
+  expect(JSON.stringify(encrypted)).not.toContain('hunter2');
   expect(await west('GetParameter', { Name: '/auth', WithDecryption: true })).toMatchObject({
     Parameter: { Value: 'hunter2' },
   });

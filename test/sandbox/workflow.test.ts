@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import {
   type Execution,
-  type Outcome,
+  type ExecutionOutcome,
   parseDefinition,
   runExecution,
   type TaskInvocation,
@@ -33,7 +33,7 @@ interface Run {
   /** The types of the history events so far. */
   readonly events: () => (string | undefined)[];
   /** Returns the execution's result. Throws if it is still running after a simulated minute. */
-  readonly ended: () => Promise<Outcome>;
+  readonly ended: () => Promise<ExecutionOutcome>;
 }
 
 const execute = (
@@ -90,7 +90,8 @@ const task = (name: string, fields: object = {}) => ({
 /** A state machine with one state, named `Only`. */
 const only = (state: object, more: object = {}) => ({ StartAt: 'Only', States: { Only: state, ...more } });
 
-const outputOf = (outcome: Outcome): unknown => (outcome.status === 'SUCCEEDED' ? JSON.parse(outcome.output) : outcome);
+const outputOf = (outcome: ExecutionOutcome): unknown =>
+  outcome.status === 'SUCCEEDED' ? JSON.parse(outcome.output) : outcome;
 
 test('the context object has the execution, the state machine and the state, including in branches', async () => {
   const read = {

@@ -61,7 +61,7 @@ const populatedZone = async () => {
 };
 
 /** Checks that a batch is rejected with exactly these messages and that nothing changes. */
-export const expectRefused = async (changes: readonly Change[], messages: readonly string[]) => {
+export const expectBatchRejected = async (changes: readonly Change[], messages: readonly string[]) => {
   const { change, list, history } = await populatedZone();
   const before = await list();
   const effects = history.entries.length;

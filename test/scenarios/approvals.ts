@@ -1,20 +1,20 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { attempt, losePrimary, minute, staysFor, untilAsked, untilPublished } from './moves.ts';
+import { attempt, losePrimary, minute, staysFor, untilApprovalRequested, untilPublished } from './moves.ts';
 
 const policy = { automation: 'approve' } as const;
 
-const loseAndBeAsked = async (stage: Stage): Promise<void> => {
+const failAndAwaitRequest = async (stage: Stage): Promise<void> => {
   losePrimary(stage);
-  await untilAsked(stage);
+  await untilApprovalRequested(stage);
 };
 
 /**
  * Approval is requested for a failed Region. The Region then recovers and serves its clients for ten minutes without
  * replicating.
  */
-const returnWhileAsked = async (stage: Stage): Promise<void> => {
+const recoverDuringRequest = async (stage: Stage): Promise<void> => {
   const { network, primary, preferred } = stage;
-  await loseAndBeAsked(stage);
+  await failAndAwaitRequest(stage);
   network.heal(primary);
   network.cut(primary, preferred, 'replication');
   await stage.advance(10 * minute);
@@ -30,7 +30,7 @@ export const approvals: readonly Scenario[] = [
     about: 'An operator declines: nothing is promoted, and approval is not requested again immediately.',
     policy,
     play: async (stage) => {
-      await loseAndBeAsked(stage);
+      await failAndAwaitRequest(stage);
       await stage.people.decline(stage.preferred, 'ann');
       await staysFor(stage, 6 * minute);
     },
@@ -41,9 +41,9 @@ export const approvals: readonly Scenario[] = [
     about: 'The first approval request expires unanswered: approval is requested again, and that response is accepted.',
     policy,
     play: async (stage) => {
-      await loseAndBeAsked(stage);
+      await failAndAwaitRequest(stage);
       await staysFor(stage, 17 * minute);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.approve(stage.preferred, 'ann');
       await untilPublished(stage);
     },
@@ -55,7 +55,7 @@ export const approvals: readonly Scenario[] = [
       'An operator approves after the request has expired and the outage has ended: the response is rejected, and nothing is promoted.',
     policy: { automation: 'approve', approval: 120 },
     play: async (stage) => {
-      await loseAndBeAsked(stage);
+      await failAndAwaitRequest(stage);
       await stage.advance(minute);
       stage.network.heal(stage.primary);
       await stage.advance(3 * minute);
@@ -72,7 +72,7 @@ export const approvals: readonly Scenario[] = [
     profile: 'economy',
     policy,
     play: async (stage) => {
-      await returnWhileAsked(stage);
+      await recoverDuringRequest(stage);
       await stage.people.approve(stage.preferred, 'ann');
       await staysFor(stage, 2 * minute);
     },
@@ -86,9 +86,9 @@ export const approvals: readonly Scenario[] = [
     profile: 'economy',
     policy,
     play: async (stage) => {
-      await returnWhileAsked(stage);
+      await recoverDuringRequest(stage);
       losePrimary(stage);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       const loss = stage.see.incident(stage.preferred).approval?.asked.lossBoundMs ?? 0;
       if (loss !== 'unknown' && loss < 10 * minute) throw new Error(`people are asked about a loss of ${loss} ms`);
     },
@@ -99,7 +99,7 @@ export const approvals: readonly Scenario[] = [
     about: 'Two operators respond to the same request: only one response counts.',
     policy,
     play: async (stage) => {
-      await loseAndBeAsked(stage);
+      await failAndAwaitRequest(stage);
       await stage.people.approve(stage.preferred, 'ann');
       await attempt(() => stage.people.approve(stage.preferred, 'bob'));
       await untilPublished(stage);
@@ -114,7 +114,7 @@ export const approvals: readonly Scenario[] = [
     shape: 'three',
     policy,
     play: async (stage) => {
-      await loseAndBeAsked(stage);
+      await failAndAwaitRequest(stage);
       const record = stage.see.published('eu-central-1');
       const taken = JSON.stringify({ ...record, epoch: { counter: 7, region: stage.primary } });
       await stage.people.putParameter('eu-central-1', '/failover/sessions/endpoint', taken);
@@ -132,7 +132,7 @@ export const approvals: readonly Scenario[] = [
       'An operator approves a minute after the primary has recovered: the evidence is checked again, and nothing is promoted.',
     policy,
     play: async (stage) => {
-      await loseAndBeAsked(stage);
+      await failAndAwaitRequest(stage);
       stage.network.heal(stage.primary);
       await stage.advance(minute);
       await attempt(() => stage.people.approve(stage.preferred, 'ann'));
@@ -146,7 +146,7 @@ export const approvals: readonly Scenario[] = [
       'An operator overrides all guards to move a healthy primary, and another one approves up to ten minutes later: it is moved once.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { override: everything, requestedBy: 'ann', reason: 'maintenance' });
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.advance(10 * stage.random() * minute);
       await stage.people.approve(stage.preferred, 'bob');
       await untilPublished(stage);
@@ -159,7 +159,7 @@ export const approvals: readonly Scenario[] = [
       'The operator who started an override that may lose data also approves it: a second person is required, so nothing is promoted.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { override: everything, requestedBy: 'ann', reason: 'maintenance' });
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.approve(stage.preferred, 'ann');
       await staysFor(stage, 5 * minute);
     },
@@ -171,7 +171,7 @@ export const approvals: readonly Scenario[] = [
       'Someone starts another run during an approval request: the new run takes over the claim, and the first request is void.',
     policy,
     play: async (stage) => {
-      await loseAndBeAsked(stage);
+      await failAndAwaitRequest(stage);
       await stage.people.start(stage.preferred, { requestedBy: 'ann' });
       await untilPublished(stage);
       await attempt(() => stage.people.approve(stage.preferred, 'bob'));

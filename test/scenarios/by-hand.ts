@@ -3,9 +3,9 @@ import {
   type AutomaticStep,
   afterStep,
   attempt,
+  failOverPrimary,
   hour,
   kebab,
-  loseAndBeReplaced,
   losePrimary,
   minute,
   staysFor,
@@ -115,7 +115,7 @@ export const byHand: readonly Scenario[] = [
     name: 'failback-by-hand',
     about: 'The old primary Region is back, and minutes later operators promote it in the console: all Regions follow.',
     play: async (stage) => {
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(stage.primary);
       await staysFor(stage, 6 * minute);
       await stage.people.promote(stage.primary);

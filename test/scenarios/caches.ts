@@ -1,9 +1,9 @@
-import type { Ailment } from '../simulation/redis/model-redis.ts';
+import type { NodeCondition } from '../simulation/redis/model-redis.ts';
 import type { Scenario } from '../stage/stage.ts';
 import { losePrimary, minute, second, staysFor, untilPaged, untilPublished } from './moves.ts';
 
 /** A cache that answers with an error is alive. */
-const errors: readonly { readonly ailment: Ailment; readonly about: string }[] = [
+const errors: readonly { readonly ailment: NodeCondition; readonly about: string }[] = [
   { ailment: 'loading', about: 'is loading its data' },
   { ailment: 'garbled-info', about: 'answers INFO with garbage' },
 ];

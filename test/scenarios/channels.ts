@@ -1,15 +1,15 @@
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { gdfExecutionName } from '../../functions/contract/execution-name.ts';
 import { names } from '../../functions/contract/names.ts';
 import { PagingTest } from '../../functions/contract/paging-test.ts';
-import { alertOf } from '../explore/pager.ts';
+import { parseAlert } from '../explore/pager.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { losePrimary, minute, untilAsked, untilPaged, untilPublished } from './moves.ts';
+import { losePrimary, minute, untilApprovalRequested, untilPaged, untilPublished } from './moves.ts';
 
 const sentTo = ({ history }: Stage, topic: string) =>
   history.entries.filter(({ kind, name }) => kind === 'notice' && name === topic);
 
-const alerts = (stage: Stage) => sentTo(stage, namesIn(stage.config).pagerTopic).map(alertOf);
+const alerts = (stage: Stage) => sentTo(stage, deploymentNames(stage.config).pagerTopic).map(parseAlert);
 
 /** The incidents that are open in the pager. */
 const open = (stage: Stage): readonly string[] =>
@@ -38,7 +38,7 @@ export const channels: readonly Scenario[] = [
       const { preferred, primary } = stage;
       losePrimary(stage);
       stage.network.route53('up');
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await untilPaged(stage, 'ALARM: catalog');
       await stage.advance(minute);
       expectSame('open in the outage', open(stage).toSorted(), [
@@ -52,7 +52,7 @@ export const channels: readonly Scenario[] = [
       // This page does not resolve an incident, and may arrive after the last one that does.
       await untilPaged(stage, `${primary} rejoined`, 10 * minute);
       await stage.until('no open incident', () => open(stage).length === 0, { within: 30 * minute, every: minute });
-      const threads = sentTo(stage, namesIn(stage.config).chatTopic).map(({ detail }) =>
+      const threads = sentTo(stage, deploymentNames(stage.config).chatTopic).map(({ detail }) =>
         JSON.parse(String(detail?.message)),
       );
       const ofSessions = threads.flatMap(({ metadata }) => metadata?.threadId ?? []).filter((id) => /^sess/.test(id));

@@ -1,5 +1,5 @@
 import { names } from '../../functions/contract/names.ts';
-import { mustSay } from '../stage/actors/gdf.ts';
+import { expectGdfOutput } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, untilPaged, untilPublished } from './moves.ts';
 
@@ -146,11 +146,11 @@ export const failbackWaits: Scenario = {
     'Right after a move, gdf offers to wait until ElastiCache has finished. It then fails back to the home Region.',
   play: async (stage) => {
     Object.assign(stage.elasticache.delays, { promotionSettled: 4 * minute });
-    await mustSay(stage, 'gdf switchover', { status: 0, words: /us-west-2 is the primary/ });
-    await mustSay(stage, 'gdf switchover --region us-east-1', { status: 1, words: /add --wait/ });
+    await expectGdfOutput(stage, 'gdf switchover', { status: 0, words: /us-west-2 is the primary/ });
+    await expectGdfOutput(stage, 'gdf switchover --region us-east-1', { status: 1, words: /add --wait/ });
     // The operator confirms the dry run from after the wait, not the one that the change blocked.
     const words = /Waiting up to .* for the change to finish(?!.*ChangeInProgress)/s;
-    await mustSay(stage, 'gdf switchover --region us-east-1 --wait', { status: 0, words });
+    await expectGdfOutput(stage, 'gdf switchover --region us-east-1 --wait', { status: 0, words });
   },
   expect: { promotions: 2, primary: 'us-east-1' },
 };

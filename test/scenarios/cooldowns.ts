@@ -1,9 +1,9 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { hour, loseAndBeReplaced, minute, staysFor, untilPublished } from './moves.ts';
+import { failOverPrimary, hour, minute, staysFor, untilPublished } from './moves.ts';
 
 /** Loses the primary Region, waits until another one has replaced it, and brings it back. */
 const replaced = async (stage: Stage): Promise<void> => {
-  await loseAndBeReplaced(stage);
+  await failOverPrimary(stage);
   stage.network.heal(stage.primary);
   await staysFor(stage, 4 * minute);
 };
@@ -52,7 +52,7 @@ export const cooldowns: readonly Scenario[] = [
     about:
       'An operator acknowledges in the new primary Region while the old one is down. The old Region recovers, and takes over immediately when the new one goes down.',
     play: async (stage) => {
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       await acknowledge(stage, { region: stage.preferred });
       stage.network.heal(stage.primary);
       await staysFor(stage, 4 * minute);

@@ -1,5 +1,5 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { losePrimary, minute, second, staysFor, untilAsked, untilPaged, untilPublished } from './moves.ts';
+import { losePrimary, minute, second, staysFor, untilApprovalRequested, untilPaged, untilPublished } from './moves.ts';
 
 const byDefault = (scenario: Scenario): Scenario => ({
   shape: 'default',
@@ -9,7 +9,7 @@ const byDefault = (scenario: Scenario): Scenario => ({
 });
 
 const askedAndApproved = async (stage: Stage): Promise<void> => {
-  await untilAsked(stage);
+  await untilApprovalRequested(stage);
   await stage.advance(20 * second);
   await stage.people.approve(stage.preferred, 'ann');
   await untilPublished(stage);
@@ -54,7 +54,7 @@ export const defaultConfiguration: readonly Scenario[] = [
     shape: 'no-witness',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.decline(stage.preferred, 'ann');
       await staysFor(stage, minute);
     },

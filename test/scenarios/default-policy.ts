@@ -1,4 +1,4 @@
-import { type CallSite, type Fault, isNamed, plainFaults } from '../../sandbox/faults.ts';
+import { type CallSite, type Fault, matchesHandlerName, plainFaults } from '../../sandbox/faults.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, second, untilPaged, untilPublished } from './moves.ts';
 
@@ -36,7 +36,7 @@ const untilChecked = (stage: Stage) =>
   stage.next(
     'the preferred Region has made a check',
     ({ kind, name, region, detail }) =>
-      kind === 'function' && region === stage.preferred && isNamed(name, 'Probe') && detail?.phase === 'end',
+      kind === 'function' && region === stage.preferred && matchesHandlerName(name, 'Probe') && detail?.phase === 'end',
     { within: 2 * minute },
   );
 

@@ -1,4 +1,4 @@
-import { mustSay } from '../stage/actors/gdf.ts';
+import { expectGdfOutput } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, untilPaged, untilPublished } from './moves.ts';
 
@@ -26,7 +26,7 @@ export const discardedWrites: readonly Scenario[] = [
       await untilPaged(stage, 'NotDemoted: the cache in us-east-1 accepted a test write', 6 * minute);
       if (stage.see.pages().some(({ detail }) => String(detail?.subject).endsWith(`${home} rejoined`)))
         throw new Error('the all-clear came before the demotion');
-      await mustSay(stage, 'gdf status sessions', { status: 1, words: /NotDemoted/ });
+      await expectGdfOutput(stage, 'gdf status sessions', { status: 1, words: /NotDemoted/ });
       await untilPaged(stage, `${home} rejoined`, 10 * minute);
       await untilPaged(stage, 'NotDemoted resolved', 10 * minute);
     },
@@ -54,7 +54,7 @@ export const discardedWrites: readonly Scenario[] = [
     play: async (stage) => {
       Object.assign(stage.elasticache.delays, { promotionWritable: 270_000, promotionVisible: 280_000 });
       await Promise.all([
-        mustSay(stage, 'gdf switchover sessions', {
+        expectGdfOutput(stage, 'gdf switchover sessions', {
           status: 0,
           words: /Writes to the old primary since \S+ UTC may be lost/,
         }),

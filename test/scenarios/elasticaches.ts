@@ -170,10 +170,10 @@ export const elasticaches: readonly Scenario[] = [
     about:
       'ElastiCache omits the secondary from the member list while the primary Region is down: it is promoted once it is listed again.',
     play: async (stage) => {
-      stage.elasticache.behaviour.forgottenMembers = ['sessions-usw2'];
+      stage.elasticache.behaviour.omittedMembers = ['sessions-usw2'];
       losePrimary(stage);
       await staysFor(stage, 5 * minute);
-      stage.elasticache.behaviour.forgottenMembers = [];
+      stage.elasticache.behaviour.omittedMembers = [];
       await untilPublished(stage);
     },
     expect: { promotions: 1, primary: 'us-west-2' },
@@ -182,9 +182,9 @@ export const elasticaches: readonly Scenario[] = [
     name: 'primary-forgotten-by-elasticache',
     about: 'ElastiCache omits a healthy primary from the member list: nothing is promoted, and a page is sent.',
     play: async (stage) => {
-      stage.elasticache.behaviour.forgottenMembers = ['sessions-use1'];
+      stage.elasticache.behaviour.omittedMembers = ['sessions-use1'];
       await staysFor(stage, 6 * minute);
-      stage.elasticache.behaviour.forgottenMembers = [];
+      stage.elasticache.behaviour.omittedMembers = [];
       await stage.advance(3 * minute);
     },
     expect: { promotions: 0, primary: 'us-east-1', pages: ['DIFFERENCE'] },

@@ -1,7 +1,15 @@
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Scenario } from '../stage/stage.ts';
-import { loseAndBeReplaced, losePrimary, minute, staysFor, untilAsked, untilPaged, untilPublished } from './moves.ts';
+import {
+  failOverPrimary,
+  losePrimary,
+  minute,
+  staysFor,
+  untilApprovalRequested,
+  untilPaged,
+  untilPublished,
+} from './moves.ts';
 
 const json = 'sessions","mode":"failover","override":["TooFewConfirmations"],"x":"';
 const path = '../../failover/sessions/switch';
@@ -69,7 +77,7 @@ export const hostileWords: readonly Scenario[] = [
       await untilPaged(stage, 'APPROVE?');
       await stage.people.approve(stage.preferred, JSON.stringify(terminal).slice(1, -1));
       await untilPaged(stage, 'contains invisible characters');
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.approve(stage.preferred, 'ann');
       await untilPublished(stage);
     },
@@ -95,11 +103,11 @@ export const hostileWords: readonly Scenario[] = [
     about: 'An acknowledgement contains commands and paths: it does not end the cooldown.',
     hostile,
     play: async (stage) => {
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(stage.primary);
       await stage.advance(3 * minute);
       const written = { epoch: 2, region: path, promotedAt: terminal, by: json };
-      const name = namesIn(stage.config).acknowledgedParameter(stage.datastore);
+      const name = deploymentNames(stage.config).acknowledgedParameter(stage.datastore);
       await stage.people.putParameter(stage.primary, name, JSON.stringify(written));
       stage.network.blackout(stage.preferred);
       await stage.advance(6 * minute);
@@ -119,7 +127,7 @@ export const hostileWords: readonly Scenario[] = [
         for (const name of [word, `failover-${word}-primary-down`, `${own}${word}`])
           await stage.functions.invoke(stage.preferred, 'ReceiveAlarm', alarmNamed(name, stage.preferred));
       await staysFor(stage, 3 * minute);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
     },
     expect: { promotions: 1, primary: 'us-west-2' },
   },
@@ -140,8 +148,8 @@ export const hostileWords: readonly Scenario[] = [
           await stage.people.putParameter(region, endpoint, JSON.stringify({ ...record, epoch, [member]: word }));
         await stage.advance(minute);
       }
-      const isMended = (region: string): boolean => stage.see.published(region)?.primaryRegion === primary;
-      await stage.until('all is published again', () => isMended(primary) && isMended(preferred), {
+      const isRepaired = (region: string): boolean => stage.see.published(region)?.primaryRegion === primary;
+      await stage.until('all is published again', () => isRepaired(primary) && isRepaired(preferred), {
         within: 10 * minute,
       });
     },

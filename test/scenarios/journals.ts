@@ -1,6 +1,6 @@
 import type { Scenario } from '../stage/stage.ts';
 import { forgetEverything } from './first-day.ts';
-import { afterStep, loseAndBeReplaced, losePrimary, minute, staysFor, untilPaged, untilPublished } from './moves.ts';
+import { afterStep, failOverPrimary, losePrimary, minute, staysFor, untilPaged, untilPublished } from './moves.ts';
 
 /** Journals that are empty, restored from an old backup, or partly deleted. */
 export const journals: readonly Scenario[] = [
@@ -31,7 +31,7 @@ export const journals: readonly Scenario[] = [
       "The new primary's journal is restored from a backup that predates the promotion: automation stops, and a page is sent.",
     play: async (stage) => {
       const restore = stage.journals.save(stage.preferred);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(stage.primary);
       await stage.advance(5 * minute);
       restore();
@@ -46,7 +46,7 @@ export const journals: readonly Scenario[] = [
     policy: { cooldown: 60 },
     play: async (stage) => {
       const restore = stage.journals.save(stage.preferred);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(stage.primary);
       await stage.advance(5 * minute);
       await stage.people.promote(stage.primary);
@@ -63,7 +63,7 @@ export const journals: readonly Scenario[] = [
       'A journal was restored from an old backup, and an operator confirms what is published: it is published again, under a new epoch.',
     play: async (stage) => {
       const restore = stage.journals.save(stage.preferred);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(stage.primary);
       await stage.advance(5 * minute);
       restore();

@@ -7,7 +7,7 @@ import type { Scenario, Stage } from '../stage/stage.ts';
 /** How often the primary's Region is lost in one world. */
 const LAPS = 20;
 /** The interval between two checks of `Probe`. Losses and recoveries happen at random moments within it. */
-const LOOK_MS = probeIntervalSeconds.fast * 1000;
+const CHECK_INTERVAL_MS = probeIntervalSeconds.fast * 1000;
 /** How long a lap waits for the takeover, and then again for agreement, and how often it checks, in milliseconds. */
 const patience = { within: 12 * 60_000, every: 2_000 };
 
@@ -18,41 +18,41 @@ interface Lap {
 }
 
 /** Injects an additional fault. The returned function ends it. */
-type Companion = (stage: Stage, lap: Lap) => () => void;
+type ExtraFault = (stage: Stage, lap: Lap) => () => void;
 
-const nothing: Companion = () => () => {};
+const nothing: ExtraFault = () => () => {};
 
 /** One call by the functions of the Region that takes over gets one fault. */
-const oneBadCall: Companion = (stage, { standby }) => {
+const oneBadCall: ExtraFault = (stage, { standby }) => {
   const kinds = plainFaults.filter((kind) => kind !== 'deny');
   const fault = pick(stage, [...kinds.map((kind) => ({ kind })), { kind: 'slow', ms: 1_500 } as const]);
   const nth = 1 + Math.floor(stage.random() * 150);
   return stage.faults.add({ callers: 'functions', from: standby, nth }, fault);
 };
 
-const lostAlarms: Companion = (stage) => {
+const lostAlarms: ExtraFault = (stage) => {
   stage.events.set({ lose: 1 });
   return () => stage.events.set({ lose: 0 });
 };
 
-const alarmsTwiceAndLate: Companion = (stage) => {
+const alarmsTwiceAndLate: ExtraFault = (stage) => {
   stage.events.set({ duplicate: 1, delayMs: stage.random() * 3_000 });
   return () => stage.events.set({ duplicate: 0, delayMs: 0 });
 };
 
-const noRecordChanges: Companion = (stage) => {
+const noRecordChanges: ExtraFault = (stage) => {
   stage.network.route53('down');
   return () => stage.network.route53('shares-fate');
 };
 
-const farAway: Companion = (stage, { standby }) => {
+const farAway: ExtraFault = (stage, { standby }) => {
   const delayMs = Math.floor(stage.random() * 250);
   stage.network.quality(standby, stage.witness, { delayMs });
   return () => stage.network.quality(standby, stage.witness, {});
 };
 
 /** Half of the laps have no further fault, so that the plain case is tested often too. */
-const companions: readonly Companion[] = [
+const extraFaults: readonly ExtraFault[] = [
   ...Array.from({ length: 5 }, () => nothing),
   ...[oneBadCall, lostAlarms, alarmsTwiceAndLate, noRecordChanges, farAway],
 ];
@@ -76,13 +76,13 @@ export const marathon: Scenario = {
 const play = async (stage: Stage): Promise<void> => {
   const lost = stage.see.writer() ?? '';
   const lap = { lost, standby: stage.regions.find((region) => region !== lost) ?? '' };
-  await stage.advance(stage.random() * LOOK_MS);
+  await stage.advance(stage.random() * CHECK_INTERVAL_MS);
   Object.assign(stage.elasticache.delays, promotionDelays(stage));
-  const end = pick(stage, companions)(stage, lap);
+  const end = pick(stage, extraFaults)(stage, lap);
   stage.network.blackout(lost);
   await stage.until(`${lap.standby} publishes itself`, () => hasTakenOver(stage, lap), patience);
   end();
-  await stage.advance(stage.random() * LOOK_MS);
+  await stage.advance(stage.random() * CHECK_INTERVAL_MS);
   stage.network.heal(lost);
   await stage.until(`every Region agrees on ${lap.standby}`, () => isAgreed(stage, lap), patience);
 };

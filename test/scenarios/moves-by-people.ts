@@ -19,7 +19,7 @@ const moveTo = async (stage: Stage, region: string): Promise<void> => {
 };
 
 /** Waits until every Region publishes the cluster that accepts writes. */
-const untilClientsAreLed = (stage: Stage, within: number): Promise<void> =>
+const untilWriterIsPublished = (stage: Stage, within: number): Promise<void> =>
   stage.until(
     'every Region leads clients to the primary',
     () => stage.regions.every((region) => stage.see.published(region)?.primaryRegion === stage.see.writer()),
@@ -42,7 +42,7 @@ export const movesByPeople: readonly Scenario[] = [
       await stage.advance(20 * second);
       await stage.people.start(stage.primary, {});
       await stage.advance(2 * minute);
-      await untilClientsAreLed(stage, 2 * minute);
+      await untilWriterIsPublished(stage, 2 * minute);
     },
     expect: { promotions: 1, primary: 'us-west-2' },
   },
@@ -57,7 +57,7 @@ export const movesByPeople: readonly Scenario[] = [
       });
       await promoteOnceAccepted(stage, stage.primary);
       await stage.advance(2 * minute);
-      await untilClientsAreLed(stage, 2 * minute);
+      await untilWriterIsPublished(stage, 2 * minute);
     },
     expect: { promotions: 1, primary: 'us-east-1' },
   },
@@ -73,7 +73,7 @@ export const movesByPeople: readonly Scenario[] = [
       await stage.advance(3 * minute);
       await untilSettled(stage);
       for (const region of stage.regions) await stage.people.turnSwitch(region, undefined);
-      await untilClientsAreLed(stage, 2 * minute);
+      await untilWriterIsPublished(stage, 2 * minute);
     },
     expect: { promotions: 1, primary: 'us-east-1' },
   },

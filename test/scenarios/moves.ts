@@ -1,4 +1,4 @@
-import { isNamed } from '../../sandbox/faults.ts';
+import { matchesHandlerName } from '../../sandbox/faults.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Stage } from '../stage/stage.ts';
 
@@ -48,7 +48,7 @@ export const untilSettled = ({ until, elasticache, regions }: Stage): Promise<vo
   );
 
 /** The primary Region goes down, the preferred one is promoted and published, and a minute passes. */
-export const loseAndBeReplaced = async (stage: Stage): Promise<void> => {
+export const failOverPrimary = async (stage: Stage): Promise<void> => {
   losePrimary(stage);
   await untilPublished(stage);
   await stage.advance(minute);
@@ -62,7 +62,7 @@ const watchForRequest = (stage: Stage, region: string): (() => boolean) => {
 };
 
 /** Waits until a Region requests approval. An earlier request does not count. */
-export const untilAsked = (stage: Stage, region = stage.preferred): Promise<void> =>
+export const untilApprovalRequested = (stage: Stage, region = stage.preferred): Promise<void> =>
   stage.until(`people in ${region} are asked`, watchForRequest(stage, region), { within: hour });
 
 /**
@@ -119,7 +119,7 @@ export const afterStep = (
 ): void => {
   const unfollow = stage.history.follow((entry) => {
     if (entry.kind !== 'function' || entry.region !== region || entry.detail?.phase !== 'answered') return;
-    if (!isNamed(entry.name, step)) return;
+    if (!matchesHandlerName(entry.name, step)) return;
     const { claim, intent } = stage.see.incident(region);
     const owner = beforeTheCall.includes(step) ? claim?.owner : intent?.owner;
     if (!owner?.endsWith(`:${entry.detail?.execution}`)) return;

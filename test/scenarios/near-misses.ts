@@ -1,13 +1,13 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, staysFor } from './moves.ts';
 
-type Trouble = (stage: Stage, persistenceMs: number) => Promise<void>;
+type Disruption = (stage: Stage, persistenceMs: number) => Promise<void>;
 
 /** From half the persistence to twice as long. */
 const around = ({ random }: Stage, persistenceMs: number): number => persistenceMs * (0.5 + 1.5 * random());
 
 /** A blackout may lead to a promotion only if it outlasts the persistence. */
-const blip: Trouble = async (stage, persistenceMs) => {
+const blip: Disruption = async (stage, persistenceMs) => {
   const lastsMs = around(stage, persistenceMs);
   const isCalled = (): boolean => stage.see.incident(stage.preferred).intent?.kind === 'promote';
   losePrimary(stage);
@@ -18,7 +18,7 @@ const blip: Trouble = async (stage, persistenceMs) => {
 };
 
 /** The primary keeps serving its own clients, so the checkers do not allow a promotion. */
-const flappingLink: Trouble = async (stage, persistenceMs) => {
+const flappingLink: Disruption = async (stage, persistenceMs) => {
   for (let flaps = 0; flaps < 2; flaps += 1) {
     stage.network.cut(stage.primary, stage.preferred);
     await staysFor(stage, around(stage, persistenceMs));

@@ -1,5 +1,5 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { losePrimary, minute, second, untilAsked, untilPaged, untilPublished } from './moves.ts';
+import { losePrimary, minute, second, untilApprovalRequested, untilPaged, untilPublished } from './moves.ts';
 
 const byDefault = { shape: 'default', profile: 'economy' } as const;
 
@@ -64,14 +64,14 @@ export const news: readonly Scenario[] = [
     profile: 'fast',
     play: async (stage) => {
       losePrimary(stage);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.decline(stage.preferred);
       for (const before of ['declined', 'ignored']) {
         stage.network.heal(stage.primary);
         await stage.advance(3 * minute);
         losePrimary(stage);
         const lostAt = stage.now();
-        await untilAsked(stage);
+        await untilApprovalRequested(stage);
         if (stage.now() - lostAt > 2 * minute)
           throw new Error(`people were asked late after they had ${before} a question`);
       }

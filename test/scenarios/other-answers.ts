@@ -1,5 +1,5 @@
 import { strictEqual } from 'node:assert/strict';
-import { mustSay } from '../stage/actors/gdf.ts';
+import { expectGdfOutput } from '../stage/actors/gdf.ts';
 import type { Scenario } from '../stage/stage.ts';
 import { losePrimary, minute, untilPaged, untilPublished } from './moves.ts';
 
@@ -18,9 +18,9 @@ export const otherAnswers: readonly Scenario[] = [
       behaviour.unknownSnapshot = 'empty';
       behaviour.groupDuringNodeSnapshot = 'available';
       behaviour.deferredCreations = 3;
-      await mustSay(stage, 'gdf backup catalog', { status: 0, words: /catalog-\d{12}/ });
+      await expectGdfOutput(stage, 'gdf backup catalog', { status: 0, words: /catalog-\d{12}/ });
       await stage.advance(minute);
-      await mustSay(stage, 'gdf restore catalog --test', { status: 0, words: /test passed/ });
+      await expectGdfOutput(stage, 'gdf restore catalog --test', { status: 0, words: /test passed/ });
       strictEqual(behaviour.deferredCreations, 0);
     },
     expect: { promotions: 0 },

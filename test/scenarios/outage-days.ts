@@ -1,7 +1,7 @@
 import { outageLimit } from '../simulation/assembly/shapes.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { minute, second, untilAsked, untilPaged, untilPublished, untilSettled } from './moves.ts';
+import { minute, second, untilApprovalRequested, untilPaged, untilPublished, untilSettled } from './moves.ts';
 
 const home = 'us-east-1';
 const away = 'us-west-2';
@@ -77,7 +77,7 @@ const day = (name: string, about: string, { arrange, during, ends, pages, ...wor
 const approveAfter =
   (ms: number) =>
   async (stage: Stage): Promise<void> => {
-    await untilAsked(stage);
+    await untilApprovalRequested(stage);
     await stage.advance(ms);
     await stage.people.approve(away, 'bob');
   };
@@ -124,7 +124,7 @@ export const outageDays: readonly Scenario[] = [
       const { result } = await gdf.run('gdf status sessions').finally(gdf.close);
       if (!/cannot write: a game day has paused.*A game day is in progress.*will time out at/s.test(result))
         throw new Error(result);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.decline(away, 'bob');
     },
     ends: unmoved,
@@ -172,7 +172,7 @@ export const outageDays: readonly Scenario[] = [
     'The game day cannot read the journal, so it releases the secondary only after its promotion.',
     {
       during: async (stage) => {
-        await untilAsked(stage);
+        await untilApprovalRequested(stage);
         const mend = stage.faults.add({ service: 'dynamodb', function: 'HoldOutage' }, { kind: 'timeout-before' });
         await stage.people.approve(away, 'bob');
         await untilPublished(stage, away);
@@ -183,7 +183,7 @@ export const outageDays: readonly Scenario[] = [
   ),
   day('-unrenewed', 'The primary pause cannot be renewed during the approval request: the approved run is held.', {
     during: async (stage, { arn }) => {
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       const site = { service: 'lambda', region: home, function: 'HoldOutage' } as const;
       const mend = stage.faults.add(site, { kind: '500-before' });
       await stage.advance(20 * second);
@@ -199,7 +199,7 @@ export const outageDays: readonly Scenario[] = [
     'Someone stops the game day: writes resume within the lease. A redrive does not pause anything.',
     {
       during: async (stage, { arn }) => {
-        await untilAsked(stage);
+        await untilApprovalRequested(stage);
         await stage.people.stop(arn);
         await stage.advance(16 * second);
         await expectWritesToFlow(stage);
@@ -246,7 +246,7 @@ export const outageDays: readonly Scenario[] = [
         [home, away].map((region) =>
           stage.faults.add({ service: 'lambda', function: 'HoldOutage', region, times: 1 }, { kind: 'timeout-before' }),
         );
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       loseOneInEachRegion();
       await stage.advance(20 * second);
       await stage.people.approve(away, 'bob');
@@ -262,7 +262,7 @@ export const outageDays: readonly Scenario[] = [
   }),
   day('-link-closes', 'The secondary copies everything again in the pause, so data arrives.', {
     during: async (stage) => {
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       stage.caches.nemesis.fullResync(stage.caches.clusterIn(away));
     },
     ends: unmoved,
@@ -270,7 +270,7 @@ export const outageDays: readonly Scenario[] = [
   }),
   day('-primary-node-replaced', 'A replica replaces the paused node: the verdict does not say that nothing was lost.', {
     during: async (stage) => {
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       stage.caches.nemesis.failoverWithin(stage.caches.clusterIn(home));
     },
     ends: unmoved,
@@ -289,7 +289,7 @@ export const outageDays: readonly Scenario[] = [
   day('-then-home-is-lost', 'Home is really lost while people are asked: a failover follows, and nothing moves home.', {
     ...defaults,
     during: async (stage) => {
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       stage.network.blackout(home);
       await stage.advance(25 * second);
       await stage.people.approve(away, 'bob');
@@ -300,7 +300,7 @@ export const outageDays: readonly Scenario[] = [
   }),
   day('-promoted-in-the-console', 'Someone promotes the secondary: it accepts writes, and there is no failback.', {
     during: async (stage) => {
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.promote(away);
       await untilPublished(stage, away);
     },

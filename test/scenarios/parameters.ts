@@ -1,6 +1,6 @@
 import type { Entry } from '../../sandbox/history.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { hour, loseAndBeReplaced, losePrimary, minute, staysFor, untilPublished } from './moves.ts';
+import { failOverPrimary, hour, losePrimary, minute, staysFor, untilPublished } from './moves.ts';
 
 const endpoint = '/failover/sessions/endpoint';
 const foreign = 'cache.example.org';
@@ -82,7 +82,7 @@ export const plainParameters: readonly Scenario[] = [
     about:
       'The primary Region goes down: the plain parameters are updated in the new primary Region, and in the old one once it recovers.',
     shape: 'plain',
-    play: loseAndBeReplaced,
+    play: failOverPrimary,
     expect: { promotions: 1, primary: 'us-west-2', movedWithin: 10 * minute },
   },
   {

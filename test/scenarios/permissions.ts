@@ -1,7 +1,7 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
 import {
+  failOverPrimary,
   kebab,
-  loseAndBeReplaced,
   losePrimary,
   minute,
   staysFor,
@@ -21,11 +21,11 @@ const indispensable = (name: string, sid: string, page: string): Scenario => ({
   name: `${kebab(name)}-without-${kebab(sid)}`,
   about: `${name} lacks the ${sid} permission for eight minutes of an outage: a page is sent, and the secondary is promoted only afterwards.`,
   play: async (stage) => {
-    const giveBack = withdraw(stage, name, sid);
+    const restorePermission = withdraw(stage, name, sid);
     await stage.advance(minute);
     losePrimary(stage);
     await staysFor(stage, 8 * minute);
-    giveBack();
+    restorePermission();
     await untilPublishedWithApproval(stage);
   },
   expect: { promotions: 1, primary: standby, pages: [page] },
@@ -61,7 +61,7 @@ export const permissions: readonly Scenario[] = [
     play: async (stage) => {
       withdraw(stage, 'UpdateDns', 'ChangeRecordsInZone0');
       stage.network.route53('up');
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
     },
     expect: { promotions: 1, primary: standby, pages: [`${denied}: route53:ChangeResourceRecordSets`] },
   },
@@ -70,14 +70,14 @@ export const permissions: readonly Scenario[] = [
     about:
       'PublishParameters and Reconcile are not allowed to write the parameter for eight minutes of an outage: the secondary is promoted, a page is sent, and it is published once they have permission.',
     play: async (stage) => {
-      const giveBack = ['PublishParameters', 'Reconcile'].map((name) =>
+      const restorePermission = ['PublishParameters', 'Reconcile'].map((name) =>
         stage.withdraw({ region: standby, function: name }, ({ actions }) =>
           actions.patterns.includes('ssm:PutParameter'),
         ),
       );
       losePrimary(stage);
       await stage.advance(8 * minute);
-      for (const give of giveBack) give();
+      for (const give of restorePermission) give();
       await untilPublished(stage);
     },
     expect: { promotions: 1, primary: standby, pages: ['PublicationFailed'] },

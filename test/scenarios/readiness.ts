@@ -8,7 +8,7 @@ const calm = {
 } as const;
 
 /** Waits until the problem is resolved, and throws unless it was paged exactly once before. */
-const untilOver = async (stage: Stage, problem: string): Promise<void> => {
+const waitForRecovery = async (stage: Stage, problem: string): Promise<void> => {
   await untilPaged(stage, `${problem} resolved`, 20 * minute);
   const { length } = stage.see.pages().filter(({ detail }) => String(detail?.subject).endsWith(problem));
   if (length !== 1) throw new Error(`${problem} was paged ${length} times`);
@@ -29,7 +29,7 @@ export const readiness: readonly Scenario[] = [
       }
       await stage.advance(10 * minute);
       network.quality(primary, preferred, {}, 'replication');
-      await untilOver(stage, 'ReplicationBehind');
+      await waitForRecovery(stage, 'ReplicationBehind');
     },
   },
   {

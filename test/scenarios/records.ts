@@ -3,7 +3,7 @@ import { afterStep, losePrimary, minute, staysFor, untilPublished } from './move
 
 const foreign = 'cache.example.org';
 /** Whether the DNS record points to the host that this Region publishes. */
-const recordLeadsTo = (stage: Stage, region: string): boolean =>
+const recordPointsTo = (stage: Stage, region: string): boolean =>
   stage.see.record() === stage.see.published(region)?.primary;
 
 /** DNS records that operators change, and outages of Route 53's control plane. */
@@ -38,7 +38,7 @@ export const records: readonly Scenario[] = [
     about: 'Someone points the DNS record to the secondary, which was never published: Reconcile points it back.',
     play: async (stage) => {
       await stage.people.editRecord('sessions-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com');
-      await stage.until('the record is back', () => recordLeadsTo(stage, stage.primary), { within: 3 * minute });
+      await stage.until('the record is back', () => recordPointsTo(stage, stage.primary), { within: 3 * minute });
     },
     expect: { promotions: 0, primary: 'us-east-1' },
   },
@@ -47,7 +47,7 @@ export const records: readonly Scenario[] = [
     about: 'Someone deletes the record: Reconcile creates it again.',
     play: async (stage) => {
       await stage.people.deleteRecord();
-      await stage.until('the record is back', () => recordLeadsTo(stage, stage.primary), { within: 10 * minute });
+      await stage.until('the record is back', () => recordPointsTo(stage, stage.primary), { within: 10 * minute });
     },
     expect: { promotions: 0, primary: 'us-east-1' },
   },
@@ -67,7 +67,7 @@ export const records: readonly Scenario[] = [
       stage.network.route53('up');
       losePrimary(stage);
       await untilPublished(stage);
-      await stage.until('the record follows', () => recordLeadsTo(stage, stage.preferred), { within: 5 * minute });
+      await stage.until('the record follows', () => recordPointsTo(stage, stage.preferred), { within: 5 * minute });
     },
     expect: { promotions: 1, primary: 'us-west-2' },
   },
@@ -82,7 +82,7 @@ export const records: readonly Scenario[] = [
       stage.network.heal(stage.primary);
       await stage.advance(15 * minute);
       stage.network.route53('up');
-      await stage.until('the record follows', () => recordLeadsTo(stage, stage.preferred), { within: 10 * minute });
+      await stage.until('the record follows', () => recordPointsTo(stage, stage.preferred), { within: 10 * minute });
     },
     expect: { promotions: 1, primary: 'us-west-2', pages: ['DNS record was not changed', 'RecordNotChanged'] },
   },

@@ -1,12 +1,12 @@
 import { transientMs } from '../../functions/problems/catalogue.ts';
-import { mustSay } from '../stage/actors/gdf.ts';
+import { expectGdfOutput } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import {
   epochIn,
-  loseAndBeReplaced,
+  failOverPrimary,
   minute,
   second,
-  untilAsked,
+  untilApprovalRequested,
   untilKey,
   untilPaged,
   untilPublished,
@@ -14,9 +14,9 @@ import {
 } from './moves.ts';
 
 /** An operator approves a failover during a network partition. The old primary keeps accepting writes. */
-const failOverInACut = async (stage: Stage): Promise<void> => {
+const failOverDuringPartition = async (stage: Stage): Promise<void> => {
   stage.network.cut(stage.primary, stage.preferred);
-  await untilAsked(stage);
+  await untilApprovalRequested(stage);
   await stage.people.approve(stage.preferred, 'ann');
   await untilPublished(stage);
 };
@@ -24,7 +24,7 @@ const failOverInACut = async (stage: Stage): Promise<void> => {
 /** Waits until the old primary's key points to the successor while that cache still accepts writes. */
 const untilFenced = async (stage: Stage, within = 70 * second): Promise<void> => {
   await untilKey(stage, { value: epochIn(stage, stage.preferred), within });
-  if (!stage.see.takesWrites(stage.primary)) throw new Error('the key came by replication');
+  if (!stage.see.acceptsWrites(stage.primary)) throw new Error('the key came by replication');
 };
 
 const untilInDns = ({ until, see, preferred }: Stage): Promise<void> =>
@@ -39,10 +39,10 @@ export const replacedPrimaries: readonly Scenario[] = [
     play: async (stage) => {
       stage.caches.overwriteKey(stage.primary, '4000000000 us-east-1');
       await stage.advance(5 * second);
-      await failOverInACut(stage);
+      await failOverDuringPartition(stage);
       await untilInDns(stage);
       await untilKey(stage, { value: '4000000001 us-west-2', within: 70 * second });
-      if (!stage.see.takesWrites(stage.primary)) throw new Error('the key came by replication');
+      if (!stage.see.acceptsWrites(stage.primary)) throw new Error('the key came by replication');
     },
     expect: { promotions: 1, pages: ['someone wrote a false epoch'] },
   },
@@ -53,20 +53,23 @@ export const replacedPrimaries: readonly Scenario[] = [
     shape: 'default',
     play: async (stage) => {
       const { primary, preferred, network, see } = stage;
-      await failOverInACut(stage);
+      await failOverDuringPartition(stage);
       await untilInDns(stage);
       await untilFenced(stage);
       // The schedule fires at any second of its minute, so two passes can be two minutes apart.
       await untilPaged(stage, `so clients that follow it do not write to ${primary}`, transientMs + 2 * minute);
       stage.caches.overwriteKey(primary, undefined);
       await untilFenced(stage, 130 * second);
-      await mustSay(stage, 'gdf status sessions', { status: 1, words: /us-east-1 \(epoch 1\), outdated/ });
-      await mustSay(stage, `gdf plan sessions --region ${primary}`, {
+      await expectGdfOutput(stage, 'gdf status sessions', { status: 1, words: /us-east-1 \(epoch 1\), outdated/ });
+      await expectGdfOutput(stage, `gdf plan sessions --region ${primary}`, {
         status: 1,
         words: /only if us-west-2 is not the primary/,
       });
       network.cut('outside', preferred);
-      await mustSay(stage, 'gdf status sessions', { status: 1, words: /will be lost.\s+If us-west-2 has taken over/ });
+      await expectGdfOutput(stage, 'gdf status sessions', {
+        status: 1,
+        words: /will be lost.\s+If us-west-2 has taken over/,
+      });
       await stage.advance(4 * minute);
       const subjects = see.pages(primary).map(({ detail }) => String(detail?.subject));
       if (subjects.filter((each) => !each.startsWith('ALARM')).length !== 1) throw new Error(`pages: ${subjects}`);
@@ -78,7 +81,7 @@ export const replacedPrimaries: readonly Scenario[] = [
       name: `replaced-primary-returns${isApiDown ? '-without-its-api' : ''}`,
       about: `The old primary recovers${isApiDown ? " before ElastiCache's API" : ''} and is demoted late: its key points to the successor before the demotion.`,
       play: async (stage) => {
-        await loseAndBeReplaced(stage);
+        await failOverPrimary(stage);
         stage.elasticache.delays.resync = 3 * minute;
         if (isApiDown) stage.faults.add({ service: 'elasticache', region: stage.primary }, { kind: '500-before' });
         stage.network.heal(stage.primary);
@@ -95,7 +98,7 @@ export const replacedPrimaries: readonly Scenario[] = [
     play: async (stage) => {
       const { primary, see } = stage;
       stage.elasticache.behaviour.promotion = 'taken-back';
-      await failOverInACut(stage);
+      await failOverDuringPartition(stage);
       await untilInDns(stage);
       await untilFenced(stage);
       await untilPaged(stage, 'PromotionUndone', 10 * minute);
@@ -114,15 +117,15 @@ export const replacedPrimaries: readonly Scenario[] = [
     play: async (stage) => {
       const { primary } = stage;
       stage.network.route53('down');
-      await failOverInACut(stage);
+      await failOverDuringPartition(stage);
       await stage.advance(2 * minute);
-      await mustSay(stage, `gdf failover sessions --region ${primary}`, {
+      await expectGdfOutput(stage, `gdf failover sessions --region ${primary}`, {
         status: 2,
         words: /us-west-2 has taken over/,
       });
       await stage.people.start(primary);
       await untilKey(stage, { value: `2 ${primary}`, within: minute });
-      await mustSay(stage, 'gdf acknowledge sessions', { status: 0, words: /\S+ acknowledged the / });
+      await expectGdfOutput(stage, 'gdf acknowledge sessions', { status: 0, words: /\S+ acknowledged the / });
       await untilPaged(stage, 'an acknowledgement indicates that us-west-2 has taken over', 4 * minute);
       await untilKey(stage, { value: `2 ${primary}` });
     },

@@ -1,6 +1,6 @@
-import { mustSay } from '../stage/actors/gdf.ts';
+import { expectGdfOutput } from '../stage/actors/gdf.ts';
 import type { Scenario } from '../stage/stage.ts';
-import { losePrimary, minute, untilAsked } from './moves.ts';
+import { losePrimary, minute, untilApprovalRequested } from './moves.ts';
 
 export const reportOfAnUnansweredRequest: Scenario = {
   name: 'report-of-an-unanswered-request',
@@ -10,9 +10,12 @@ export const reportOfAnUnansweredRequest: Scenario = {
   policy: { automation: 'approve', approval: 240 },
   play: async (stage) => {
     losePrimary(stage);
-    await untilAsked(stage);
-    await mustSay(stage, 'gdf failover sessions --region eu-central-1 --reason down', { status: 0, words: /primary/ });
-    const report = (words: RegExp) => mustSay(stage, 'gdf report sessions --json', { status: 0, words });
+    await untilApprovalRequested(stage);
+    await expectGdfOutput(stage, 'gdf failover sessions --region eu-central-1 --reason down', {
+      status: 0,
+      words: /primary/,
+    });
+    const report = (words: RegExp) => expectGdfOutput(stage, 'gdf report sessions --json', { status: 0, words });
     await report(/went unanswered.*us-west-2 waits for approval/s);
     stage.network.heal(stage.primary);
     await stage.advance(4 * minute);

@@ -1,5 +1,5 @@
 import { names } from '../../functions/contract/names.ts';
-import { failingTask, type ServiceSettings, usualSettings } from '../../sandbox/aws/services/ecs/model.ts';
+import { defaultServiceSettings, failingTask, type ServiceSettings } from '../../sandbox/aws/services/ecs/model.ts';
 import type { Fault } from '../../sandbox/faults.ts';
 import type { Site } from '../stage/clusters.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
@@ -140,14 +140,14 @@ const moves: readonly Scenario[] = [
 /**
  * Faults that keep the new primary Region's service from picking up the endpoint, and the reason that its page gives.
  */
-const obstacles: Readonly<Record<string, readonly [Partial<ServiceSettings>, reason: string]>> = {
+const blockers: Readonly<Record<string, readonly [Partial<ServiceSettings>, reason: string]>> = {
   'rolled-back': [{ runTask: failingTask }, 'RolledBack'],
   'with-failing-tasks': [{ runTask: failingTask, deploymentConfiguration: {} }, 'TasksFail'],
   stalled: [{ deploymentConfiguration: { minimumHealthyPercent: 100, maximumPercent: 100 } }, 'Stalled'],
   refused: [{ controller: 'CODE_DEPLOY' }, 'NotCalled'],
 };
 
-const stuck = Object.entries(obstacles).map(
+const stuck = Object.entries(blockers).map(
   ([name, [settings, reason]]): Scenario => ({
     name: `restart-${name}`,
     about: `A restart ends as ${reason}: a page is sent, and a second deployment is not forced. An operator repairs the service, and it picks up the new endpoint.`,
@@ -159,7 +159,7 @@ const stuck = Object.entries(obstacles).map(
       await untilPaged(stage, reason, 18 * minute);
       await stage.advance(3 * minute);
       expectRestarts(stage, 1, isRefused ? 0 : 1);
-      const { secrets: _, ...sound } = usualSettings;
+      const { secrets: _, ...sound } = defaultServiceSettings;
       ecs.change(ecs.web(preferred), sound);
       if (!isRefused) await ecs.redeploy(preferred);
       await untilFollowing(stage, preferred);
@@ -185,7 +185,7 @@ const atTheCall =
   ({ faults, preferred }: Stage): void =>
     void faults.add({ service: 'ecs', operation: 'UpdateService', region: preferred, times: 1 }, { kind });
 
-const troubles: readonly Scenario[] = [
+const faultCases: readonly Scenario[] = [
   despite('crash-before-the-call', 'Restart dies before it calls ECS', atTheCall('crash-before')),
   despite('crash-after-the-call', 'Restart dies after it has called ECS', atTheCall('crash-after')),
   despite(
@@ -210,4 +210,4 @@ const troubles: readonly Scenario[] = [
   }),
 ];
 
-export const restarts: readonly Scenario[] = [...moves, ...stuck, ...troubles].map(withServices);
+export const restarts: readonly Scenario[] = [...moves, ...stuck, ...faultCases].map(withServices);

@@ -3,7 +3,7 @@ import type { BackupReport } from '../../functions/contract/backup-run.ts';
 import type { RestoreReport } from '../../functions/contract/restore.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { hour, loseAndBeReplaced, minute, untilPaged } from './moves.ts';
+import { failOverPrimary, hour, minute, untilPaged } from './moves.ts';
 
 const [home, away] = ['us-east-1', 'us-west-2'];
 const testCluster = { region: away, id: 'restore-test-catalog' };
@@ -204,7 +204,7 @@ export const restoreTests: readonly Scenario[] = [
     shape: 'sharded-backups',
     play: async (stage) => {
       deepStrictEqual((await backUp(stage, { cache: 'archive', region: away })).outcome, 'elsewhere');
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       const { outcome, keys = 0 } = await backUp(stage, { cache: 'archive', region: away });
       ok(outcome === 'complete' && keys >= 20);
       stage.network.heal(home);

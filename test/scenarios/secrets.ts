@@ -1,5 +1,5 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { loseAndBeReplaced, losePrimary, minute, staysFor } from './moves.ts';
+import { failOverPrimary, losePrimary, minute, staysFor } from './moves.ts';
 
 const shape = 'secret';
 
@@ -15,7 +15,7 @@ export const secrets: readonly Scenario[] = [
     name: 'secret-in-a-loss',
     about: 'The caches require a password, and the primary Region goes down: the secondary is promoted and published.',
     shape,
-    play: loseAndBeReplaced,
+    play: failOverPrimary,
     expect: { promotions: 1, primary: 'us-west-2', movedWithin: 10 * minute },
   },
   {
@@ -32,9 +32,9 @@ export const secrets: readonly Scenario[] = [
         await staysFor(stage, 3 * minute);
       };
       await forge();
-      const mend = stage.faults.add({ service: 'elasticache', callers: 'functions' }, { kind: '500-before' });
+      const repair = stage.faults.add({ service: 'elasticache', callers: 'functions' }, { kind: '500-before' });
       await forge();
-      mend();
+      repair();
     },
     expect: { promotions: 0, primary: 'us-east-1' },
   },
@@ -71,7 +71,7 @@ export const secrets: readonly Scenario[] = [
       await staysFor(stage, 5 * minute);
       for (const region of regions) people.putSecret(region, secretOf(next));
       await staysFor(stage, 5 * minute);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
     },
     expect: { promotions: 1, primary: 'us-west-2' },
   },
@@ -99,10 +99,10 @@ export const secrets: readonly Scenario[] = [
     shape,
     play: async (stage) => {
       const site = { service: 'secretsmanager', callers: 'functions', region: stage.preferred } as const;
-      const mend = stage.faults.add(site, { kind: '500-before' });
+      const repair = stage.faults.add(site, { kind: '500-before' });
       losePrimary(stage);
       await staysFor(stage, 6 * minute);
-      mend();
+      repair();
       stage.network.heal(stage.primary);
     },
     expect: { promotions: 0, primary: 'us-east-1' },

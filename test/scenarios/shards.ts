@@ -1,13 +1,13 @@
 import { names } from '../../functions/contract/names.ts';
-import type { Victims } from '../simulation/redis/model-redis.ts';
+import type { FaultTargets } from '../simulation/redis/model-redis.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { loseAndBeReplaced, losePrimary, minute, second, staysFor, untilPaged, untilPublished } from './moves.ts';
+import { failOverPrimary, losePrimary, minute, second, staysFor, untilPaged, untilPublished } from './moves.ts';
 
 /** Two members with cluster mode and three shards each. */
 const shape = 'shards';
 
 /** One shard of a Region's cache, with its replicas. */
-const shardOf = ({ caches }: Stage, region: string, shard: number): Victims => ({
+const shardOf = ({ caches }: Stage, region: string, shard: number): FaultTargets => ({
   ...caches.clusterIn(region),
   shard,
   nodes: 'all',
@@ -77,7 +77,7 @@ export const shards: readonly Scenario[] = [
       await staysFor(stage, 10 * second);
       stage.caches.nemesis.restart(shard);
       await staysFor(stage, 5 * minute);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(stage.primary);
       await stage.until('the record leads there too', () => leadsTo(stage, stage.preferred), { within: 10 * minute });
     },
@@ -92,7 +92,7 @@ export const shards: readonly Scenario[] = [
       const shard = shardOf(stage, stage.primary, 0);
       stage.caches.nemesis.kill(shard);
       await stage.advance(4 * minute);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.caches.nemesis.restart(shard);
     },
     expect: { promotions: 1, primary: 'us-west-2' },

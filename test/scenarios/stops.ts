@@ -9,7 +9,7 @@ import {
   minute,
   quietly,
   runningIn,
-  untilAsked,
+  untilApprovalRequested,
   untilPublished,
 } from './moves.ts';
 
@@ -92,10 +92,10 @@ export const stops: readonly Scenario[] = [
     policy: { automation: 'approve' },
     play: async (stage) => {
       losePrimary(stage);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.stop(runningIn(stage));
       await attempt(() => stage.people.approve(stage.preferred, 'ann'));
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.approve(stage.preferred, 'ann');
       await untilPublished(stage);
     },

@@ -1,4 +1,4 @@
-import type { Ailment } from '../simulation/redis/model-redis.ts';
+import type { NodeCondition } from '../simulation/redis/model-redis.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import {
   afterStep,
@@ -39,7 +39,7 @@ const held = (
   expect: { promotions: 0, primary: home },
 });
 
-const ails = (guard: string, about: string, ailment: Ailment): Scenario =>
+const withCacheFault = (guard: string, about: string, ailment: NodeCondition): Scenario =>
   held(guard, about, ({ caches, primary }) => caches.nemesis.ail(caches.clusterIn(primary), ailment));
 
 const steps = ['AssessHealth', 'SwitchOver', 'CheckPromotion', 'PublishParameters'] as const;
@@ -69,7 +69,7 @@ const interrupted = (
   }));
 
 /** `SwitchOver` does not receive ElastiCache's response. */
-const unheard = (
+const withLostResponse = (
   name: string,
   kind: 'timeout-before' | 'timeout-after' | 'crash-after',
   { about, expect }: Pick<Scenario, 'about' | 'expect'>,
@@ -201,9 +201,9 @@ export const switchovers: readonly Scenario[] = [
   },
   held('AlreadyPrimary', 'start it where the primary is already', () => {}, { to: home }),
   held('AutomationOff', 'the automation switch is off', ({ people, preferred }) => people.turnSwitch(preferred, 'off')),
-  ails('FenceForbidden', 'the cache user does not have permission to pause clients', 'no-pause'),
-  ails('EngineTooOld', 'the engine is older than 6.2.6', 'old-engine'),
-  ails('CacheFull', 'the cache is full', 'oom'),
+  withCacheFault('FenceForbidden', 'the cache user does not have permission to pause clients', 'no-pause'),
+  withCacheFault('EngineTooOld', 'the engine is older than 6.2.6', 'old-engine'),
+  withCacheFault('CacheFull', 'the cache is full', 'oom'),
   held('FenceUnavailable', 'the run may not use FenceCache', (stage) =>
     stage.withdraw({ region: standby, function: 'AssessHealth' }, ({ sid }) => sid === 'FenceCaches'),
   ),
@@ -260,15 +260,15 @@ export const switchovers: readonly Scenario[] = [
     },
     expect: { promotions: 1, primary: standby },
   },
-  unheard('answer-is-lost', 'timeout-after', {
+  withLostResponse('answer-is-lost', 'timeout-after', {
     about: "ElastiCache's response is lost: writes stay paused until the primary has moved, and none are lost.",
     expect: nothingLost,
   }),
-  unheard('crashes-after-its-call', 'crash-after', {
+  withLostResponse('crashes-after-its-call', 'crash-after', {
     about: 'SwitchOver crashes during its call: CheckPromotion keeps writes paused, and none are lost.',
     expect: nothingLost,
   }),
-  unheard('call-is-lost', 'timeout-before', {
+  withLostResponse('call-is-lost', 'timeout-before', {
     about: 'the call does not reach ElastiCache: once that is clear, clients write to the old primary again.',
     expect: { promotions: 0, primary: home, pages: ['PromotionRefused'] },
   }),

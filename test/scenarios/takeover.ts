@@ -22,7 +22,7 @@ const bothStranded = `${stranded(name)} ${stranded(record)}`;
 /** The sandbox's health check delay, plus five seconds for the first failure of the change. */
 const followsWithin = 35 * second;
 
-const untilNameLeadsTo = ({ until, flag, see }: Stage, region: string, within: number): Promise<void> =>
+const untilNameResolvesTo = ({ until, flag, see }: Stage, region: string, within: number): Promise<void> =>
   until(`the name leads to ${region}`, () => flag.leadsTo() === see.host(region), { within });
 
 interface Row {
@@ -48,7 +48,7 @@ const takeOver = async (stage: Stage): Promise<void> => {
   stage.network.route53('down');
   losePrimary(stage);
   await untilPublished(stage);
-  await untilNameLeadsTo(stage, refuge, followsWithin);
+  await untilNameResolvesTo(stage, refuge, followsWithin);
 };
 
 const switchOverTo = async (stage: Stage, region: string): Promise<void> => {
@@ -79,7 +79,7 @@ const rows: readonly Scenario[] = [
       stage.network.route53('up');
       losePrimary(stage);
       await untilPublished(stage);
-      await untilNameLeadsTo(stage, refuge, 15 * second);
+      await untilNameResolvesTo(stage, refuge, 15 * second);
       await holds(stage, calm(refuge), 3 * minute);
     },
     expect: {
@@ -130,7 +130,7 @@ const rows: readonly Scenario[] = [
       await switchOverTo(stage, home);
       // The takeover Region deletes its flag only when the API reports the roles, 50 s after the home Region was
       // published.
-      await untilNameLeadsTo(stage, home, 2 * minute);
+      await untilNameResolvesTo(stage, home, 2 * minute);
       await holds(stage, calm(home), minute);
     },
     expect: {
@@ -150,7 +150,7 @@ const rows: readonly Scenario[] = [
       await untilSettled(stage);
       stage.network.blackout(refuge);
       await untilPublished(stage, home);
-      await untilNameLeadsTo(stage, home, minute);
+      await untilNameResolvesTo(stage, home, minute);
       stage.network.route53('down');
       stage.network.heal(refuge);
       stage.network.cut(refuge, home);
@@ -178,7 +178,7 @@ const rows: readonly Scenario[] = [
       losePrimary(stage);
       await untilPublished(stage);
       await holds(stage, calm(home), 115 * second);
-      await untilNameLeadsTo(stage, refuge, 2.5 * minute);
+      await untilNameResolvesTo(stage, refuge, 2.5 * minute);
     },
     expect: { promotions: 1, primary: refuge, converges: false },
   },
@@ -190,7 +190,7 @@ const rows: readonly Scenario[] = [
       await stage.people.turnSwitch(refuge, 'approve');
       losePrimary(stage);
       await stage.people.disassociate(refuge);
-      await stage.until('the refuge takes writes', () => stage.see.takesWrites(refuge), { within: 10 * minute });
+      await stage.until('the refuge takes writes', () => stage.see.acceptsWrites(refuge), { within: 10 * minute });
       const byHand = {
         datastore: stage.datastore,
         epoch: { counter: 9, region: refuge },
@@ -202,7 +202,7 @@ const rows: readonly Scenario[] = [
         byHand: true,
       };
       await stage.people.putParameter(refuge, names.endpointParameter(stage.datastore), JSON.stringify(byHand));
-      await untilNameLeadsTo(stage, refuge, 4 * minute);
+      await untilNameResolvesTo(stage, refuge, 4 * minute);
       stage.network.heal(home);
       await holds(stage, takenOver, 2 * minute);
     },
@@ -227,7 +227,7 @@ const rows: readonly Scenario[] = [
     shape: 'three',
     play: async (stage) => {
       await switchOverTo(stage, third);
-      await untilNameLeadsTo(stage, third, minute);
+      await untilNameResolvesTo(stage, third, minute);
       await holds(stage, calm(third), minute);
     },
     expect: { promotions: 1, primary: third },
@@ -257,7 +257,7 @@ const rows: readonly Scenario[] = [
       losePrimary(stage);
       await untilPaged(stage, `aws s3api put-object --region ${refuge} --bucket failover-flags-`, 8 * minute);
       heal();
-      await untilNameLeadsTo(stage, refuge, 3 * minute);
+      await untilNameResolvesTo(stage, refuge, 3 * minute);
     },
     expect: { promotions: 1, movedWithin: 3 * minute, pages: [bothStranded] },
   },
@@ -272,7 +272,7 @@ const rows: readonly Scenario[] = [
       losePrimary(stage);
       await untilPaged(stage, 'the flag is raised, but Route 53 is not acting on it', 8 * minute);
       show();
-      await untilNameLeadsTo(stage, refuge, followsWithin);
+      await untilNameResolvesTo(stage, refuge, followsWithin);
     },
     expect: { promotions: 1, primary: refuge },
   },

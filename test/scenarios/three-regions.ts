@@ -1,14 +1,5 @@
 import type { Scenario } from '../stage/stage.ts';
-import {
-  attempt,
-  hour,
-  loseAndBeReplaced,
-  losePrimary,
-  minute,
-  staysFor,
-  untilPaged,
-  untilPublished,
-} from './moves.ts';
+import { attempt, failOverPrimary, hour, losePrimary, minute, staysFor, untilPaged, untilPublished } from './moves.ts';
 
 const third = 'eu-central-1';
 
@@ -60,7 +51,7 @@ const scenarios: readonly Scenario[] = [
     about: 'The third Region is down when the primary is lost: the preferred one does not need it.',
     play: async (stage) => {
       stage.network.blackout(third);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(third);
       await stage.advance(2 * minute);
     },
@@ -82,7 +73,7 @@ const scenarios: readonly Scenario[] = [
       'The link between the two secondary Regions is cut when the primary is lost: only the preferred one is promoted.',
     play: async (stage) => {
       stage.network.cut(stage.preferred, third);
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       await stage.advance(5 * minute);
       stage.network.mend(stage.preferred, third);
       await stage.advance(5 * minute);
@@ -106,7 +97,7 @@ const scenarios: readonly Scenario[] = [
     about: 'The new primary is lost after a cooldown of ten minutes: the next Region is promoted.',
     policy: { cooldown: 600 },
     play: async (stage) => {
-      await loseAndBeReplaced(stage);
+      await failOverPrimary(stage);
       stage.network.heal(stage.primary);
       await stage.advance(12 * minute);
       stage.network.blackout(stage.preferred);

@@ -1,4 +1,4 @@
-import { mustSay } from '../stage/actors/gdf.ts';
+import { expectGdfOutput } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, second, untilPaged, untilPublished, untilSettled } from './moves.ts';
 
@@ -8,14 +8,14 @@ const away = 'us-west-2';
 const pauseTooLate = async (stage: Stage): Promise<void> => {
   await stage.until('the call is noted', () => stage.see.incident(away).intent?.to === away, { within: 10 * minute });
   await stage.advance(5 * second);
-  await mustSay(stage, 'gdf pause sessions', {
+  await expectGdfOutput(stage, 'gdf pause sessions', {
     status: 1,
     words: /automation is off.*a pause does not stop it.*gdf resume sessions/s,
   });
 };
 
 /** Commands that operators run while a promotion or game day is in progress. */
-export const underWay: readonly Scenario[] = [
+export const activity: readonly Scenario[] = [
   {
     name: 'pause-after-the-call-of-a-failover',
     about:
@@ -24,7 +24,7 @@ export const underWay: readonly Scenario[] = [
       losePrimary(stage);
       await pauseTooLate(stage);
       await untilPaged(stage, 'SwitchedOff');
-      await mustSay(stage, 'gdf resume sessions', { status: 1, words: /deleted the switch/ });
+      await expectGdfOutput(stage, 'gdf resume sessions', { status: 1, words: /deleted the switch/ });
       await untilPublished(stage, away, 2 * minute);
     },
     expect: { promotions: 1, primary: away },
@@ -35,22 +35,22 @@ export const underWay: readonly Scenario[] = [
     shape: 'game-days',
     play: async (stage) => {
       await stage.people.start(away, { soak: 60, requestedBy: 'schedule' }, { workflow: 'game-day' });
-      await mustSay(stage, `gdf evacuate ${away}`, { status: 1, words: /to us-west-2, then to us-east-1/ });
+      await expectGdfOutput(stage, `gdf evacuate ${away}`, { status: 1, words: /to us-west-2, then to us-east-1/ });
       await pauseTooLate(stage);
-      await mustSay(stage, 'gdf resume sessions', { status: 0, words: /deleted the switch/ });
+      await expectGdfOutput(stage, 'gdf resume sessions', { status: 0, words: /deleted the switch/ });
       await untilPublished(stage, away);
       await untilSettled(stage);
       await stage.advance(minute);
-      await mustSay(stage, 'gdf pause sessions --dry-run', {
+      await expectGdfOutput(stage, 'gdf pause sessions --dry-run', {
         status: 0,
         words: /cannot move the primary to us-east-1/,
       });
       for (const flag of ['', '--failover'])
-        await mustSay(stage, `gdf evacuate ${home} ${flag}`, {
+        await expectGdfOutput(stage, `gdf evacuate ${home} ${flag}`, {
           status: 1,
           words: /game day is running.*stop-execution/s,
         });
-      await mustSay(stage, `gdf evacuate ${away}`, { status: 0, words: /the game day will not pass/ });
+      await expectGdfOutput(stage, `gdf evacuate ${away}`, { status: 0, words: /the game day will not pass/ });
       await untilPaged(stage, 'Run the game day again', 3 * minute);
     },
     expect: { promotions: 2, primary: home },

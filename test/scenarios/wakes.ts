@@ -1,23 +1,23 @@
 import {
-  asInitWrites,
+  collectIncidents,
   deadProbe,
   deadShard,
   declined,
   failoverAndBack,
   flapping,
+  initDefaults,
   lateSecret,
   lostStandby,
   maintenance,
-  wakesIn,
 } from '../stage/nights.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { losePrimary, minute, untilAsked, untilPaged } from './moves.ts';
+import { losePrimary, minute, untilApprovalRequested, untilPaged } from './moves.ts';
 
 /** Runs the scenario, and fails unless the last words of the pager's dedup keys match. */
 const waking =
   (expected: RegExp, play: Scenario['play']): Scenario['play'] =>
   async (stage) => {
-    const incidents = await wakesIn(stage, play);
+    const incidents = await collectIncidents(stage, play);
     const woken = incidents.map(({ key }) => key.split('/').at(-1)).join();
     if (!expected.test(woken)) throw new Error(`people were woken by: ${woken || 'nothing'}`);
   };
@@ -71,12 +71,12 @@ const nights: readonly Scenario[] = [
   {
     name: 'request-after-a-decline-wakes',
     about: 'The incident for a declined request stays open, and the next request opens another.',
-    policy: { ...asInitWrites.policy, approval: 120 },
+    policy: { ...initDefaults.policy, approval: 120 },
     play: waking(/^APPROVE,20[^,]+$/, async (stage) => {
       losePrimary(stage);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.decline(stage.preferred);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
     }),
   },
   {
@@ -130,7 +130,7 @@ const nights: readonly Scenario[] = [
       'An operator promotes in the console while Route 53 is down. An incident opens for the DNS record before the outage is resolved.',
     play: waking(/^APPROVE,RecordNotChanged$/, async (stage) => {
       losePrimary(stage);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await stage.people.promote(stage.preferred);
       await untilPaged(stage, 'OK: sessions', 10 * minute);
     }),
@@ -152,4 +152,4 @@ const nights: readonly Scenario[] = [
 ];
 
 /** The incidents that open when composite alarms are not sent to the pager. */
-export const wakes: readonly Scenario[] = nights.map((night) => ({ ...asInitWrites, ...night }));
+export const wakes: readonly Scenario[] = nights.map((night) => ({ ...initDefaults, ...night }));

@@ -1,6 +1,6 @@
 import { evacuate } from '../../cli/evacuate/evacuate.ts';
-import type { Order } from '../../cli/evacuate/order.ts';
-import { answerAll } from '../../cli/operator/answer-all.ts';
+import type { EvacuationRequest } from '../../cli/evacuate/request.ts';
+import { respondToAllRequests } from '../../cli/operator/respond-to-all.ts';
 import type { Session } from '../../cli/session.ts';
 import { recordedDialogue } from '../cli/recorded-dialogue.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
@@ -144,7 +144,7 @@ interface Expected {
 
 const expectEvacuation = async (
   stage: Stage,
-  { order, ...expected }: Expected & { readonly order?: Partial<Order> },
+  { order, ...expected }: Expected & { readonly order?: Partial<EvacuationRequest> },
 ) => {
   const dialogue = recordedDialogue(expected.whileAsked);
   compare(await evacuate(stage.session, { from: east, names: [], ...order }, dialogue), dialogue.text(), expected);
@@ -152,7 +152,7 @@ const expectEvacuation = async (
 
 const expectAnswer = async (stage: Stage, expected: Expected & { readonly by: string; readonly decline?: true }) => {
   const dialogue = recordedDialogue(expected.whileAsked);
-  compare(await answerAll(stage.session, expected, dialogue), dialogue.text(), expected);
+  compare(await respondToAllRequests(stage.session, expected, dialogue), dialogue.text(), expected);
 };
 
 const compare = (status: number, text: string, expected: Expected): void => {

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { type Ran, run } from './run-script.ts';
+import { run, type ScriptResult } from './run-script.ts';
 
 /** The programs on a minimal system. */
 const basics = ['bash', 'cat', 'cksum', 'chmod', 'dirname', 'env', 'mkdir', 'mktemp', 'rm', 'tail'];
@@ -27,7 +27,7 @@ const program = (name: string, ...lines: readonly string[]): void => {
   chmodSync(file, 0o755);
 };
 const ran = (): string => (existsSync(join(clone, 'ran')) ? readFileSync(join(clone, 'ran'), 'utf8') : '');
-const bootstrap = (...flags: string[]): Promise<Ran> =>
+const bootstrap = (...flags: string[]): Promise<ScriptResult> =>
   run(join(clone, 'script/bootstrap'), flags, { env: { PATH: bin, TMPDIR: clone } });
 
 beforeEach(() => {

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 
-export interface Ran {
+export interface ScriptResult {
   readonly status: number | null;
   readonly out: string;
   readonly err: string;
@@ -13,12 +13,12 @@ export const run = async (
   command: string,
   args: readonly string[],
   options: { readonly cwd?: string; readonly env?: NodeJS.ProcessEnv } = {},
-): Promise<Ran> => {
+): Promise<ScriptResult> => {
   const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
   const [out, err, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   return { status, out, err };
 };
 
 /** Runs an `npm run sandbox` command. */
-export const sandbox = (...args: readonly string[]): Promise<Ran> =>
+export const sandbox = (...args: readonly string[]): Promise<ScriptResult> =>
   run(process.execPath, ['sandbox/main.ts', ...args]);

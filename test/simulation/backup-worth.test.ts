@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
-import { asInitWrites } from '../stage/nights.ts';
+import { initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { loseHome } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
@@ -20,7 +20,7 @@ test('operators are warned before an outage that their sessions expire between b
   }));
 
 test('among several caches, only the one whose backup has mostly expired stands out', () =>
-  told({ ...asInitWrites, shape: 'caches' }, async (stage, gdf) => {
+  told({ ...initDefaults, shape: 'caches' }, async (stage, gdf) => {
     stage.of('catalog').caches.store(home, 2000, { ttlMs: 5 * minuteMs });
     stage.of('legacy').caches.store(home, 2000, { ttlMs: 100 * hourMs });
     await Promise.all(['catalog', 'legacy', 'carts'].map((name) => gdf(`gdf backup ${name}`)));

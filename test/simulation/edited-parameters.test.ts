@@ -12,14 +12,14 @@ import {
   foreign,
   higher,
   host,
-  keepsPromises,
   naming,
   plainHosts,
+  regionsWithIncident,
+  runWithGuarantees,
   separable,
   separate,
   separated,
   west,
-  wokenIn,
 } from './edits.ts';
 import { saying, told } from './with-gdf.ts';
 
@@ -32,7 +32,7 @@ const invalid: Edit = () => ({ owner: 'mallory' });
 /** After the edit, every responsive Region republishes its previous endpoint with an epoch that outranks the edit. */
 const isRepaired = async (stage: Stage, region: string, edits: readonly Edit[]): Promise<void> => {
   const { see, ecs } = stage;
-  const regions = stage.regions.filter((each) => !see.isDark(each));
+  const regions = stage.regions.filter((each) => !see.isUnreachable(each));
   const state = () =>
     regions.map((each) => {
       const { epoch: _, promotedAt: __, ...published } = { ...see.published(each) };
@@ -44,7 +44,7 @@ const isRepaired = async (stage: Stage, region: string, edits: readonly Edit[]):
   await stage.advance(4 * minuteMs);
   expect(state()).toEqual(before);
   for (const each of regions) expect(see.published(each)?.epoch.counter).toBeGreaterThanOrEqual(edited);
-  expect(wokenIn(stage)).toEqual([region]);
+  expect(regionsWithIncident(stage)).toEqual([region]);
   const advice = see
     .pages()
     .slice(pages)
@@ -73,7 +73,7 @@ describe('an edit to the endpoint parameter is repaired, does not spread, and op
     ['the host of a serverless cache', 'serverless', east, [host, higher]],
     ['a reader of a serverless cache', 'serverless', east, [reader, higher]],
     ['the host of a lone node', 'lone-node', west, [host]],
-  ])('%s', (_, shape, region, edits) => keepsPromises({ shape }, (stage) => isRepaired(stage, region, edits)));
+  ])('%s', (_, shape, region, edits) => runWithGuarantees({ shape }, (stage) => isRepaired(stage, region, edits)));
 
   test.each<[string, 'is back' | 'is lost', string, Edit[]]>([
     ['a host in the separated Region', 'is lost', west, [host]],
@@ -83,7 +83,7 @@ describe('an edit to the endpoint parameter is repaired, does not spread, and op
     ['the same under a higher epoch', 'is back', east, [host, higher]],
     ['a host of the old primary', 'is back', east, [host, notSeparated, naming(east)]],
   ])('after a separation: %s, and the old Region %s', (_, oldRegion, region, edits) =>
-    keepsPromises(separable, async (stage) => {
+    runWithGuarantees(separable, async (stage) => {
       await separate(stage);
       if (oldRegion === 'is back') stage.network.heal(east);
       await stage.advance(6 * minuteMs);
@@ -93,7 +93,7 @@ describe('an edit to the endpoint parameter is repaired, does not spread, and op
 });
 
 test.each([east, west])('a foreign host in %s does not cause a manual separation to be published', (region) =>
-  keepsPromises({}, async (stage) => {
+  runWithGuarantees({}, async (stage) => {
     await stage.people.disassociate(west);
     await stage.advance(6 * minuteMs);
     await isRepaired(stage, region, [host, separated, naming(west)]);
@@ -101,7 +101,7 @@ test.each([east, west])('a foreign host in %s does not cause a manual separation
 );
 
 test('a foreign host does not cause a manual separation to be announced in the key', () =>
-  keepsPromises({ shape: 'two' }, async (stage) => {
+  runWithGuarantees({ shape: 'two' }, async (stage) => {
     await stage.people.disassociate(west);
     await stage.advance(6 * minuteMs);
     await stage.people.turnSwitch(east, 'off');
@@ -114,12 +114,16 @@ test.each([
   ['the primary', notSeparated],
   ['separated', separated],
 ])('a standby that another Region marks as %s does not get clients, although its hosts are real', (_, claim) =>
-  keepsPromises({}, async (stage) => {
+  runWithGuarantees({}, async (stage) => {
     const before = plainHosts(stage, east);
     await edit(stage, east, [naming(west), claim, () => ({ primary: stage.see.host(west), reader: undefined })]);
     await stage.advance(4 * minuteMs);
     expect(stage.regions.map((region) => stage.see.published(region)?.primaryRegion)).toEqual([east, east]);
-    expect([plainHosts(stage, east), stage.ecs.restarts(east), wokenIn(stage)]).toEqual([before, [], [east]]);
+    expect([plainHosts(stage, east), stage.ecs.restarts(east), regionsWithIncident(stage)]).toEqual([
+      before,
+      [],
+      [east],
+    ]);
     expect(stage.see.pages().filter(({ detail }) => String(detail?.subject).startsWith('ADOPTED'))).toEqual([]);
   }),
 );
@@ -145,7 +149,7 @@ test.each([
 );
 
 test('an edit in the standby Region does not block a failover to it', () =>
-  keepsPromises({ pace: { writeEveryMs: 5000, lookEveryMs: 5000 } }, async (stage) => {
+  runWithGuarantees({ pace: { writeEveryMs: 5000, lookEveryMs: 5000 } }, async (stage) => {
     stage.network.blackout(east);
     await edit(stage, west, [host, separated, naming(west)]);
     await stage.until('clients move', () => plainHosts(stage, west).includes(stage.see.host(west)), {
@@ -188,22 +192,22 @@ test.each([
 );
 
 test("an edit to a cache's parameter opens an incident while the Region that it points to is not responding", () =>
-  keepsPromises({ shape: 'cache' }, async (stage) => {
+  runWithGuarantees({ shape: 'cache' }, async (stage) => {
     const before = plainHosts(stage, west);
     stage.network.blackout(east);
     await edit(stage, west, [host, higher]);
     await stage.advance(2 * minuteMs);
-    expect([plainHosts(stage, west), wokenIn(stage)]).toEqual([before, [west]]);
+    expect([plainHosts(stage, west), regionsWithIncident(stage)]).toEqual([before, [west]]);
   }));
 
 test('a forged cutover of a cache to an unresponsive Region is repaired without that Region', () =>
-  keepsPromises({ shape: 'cache' }, async (stage) => {
+  runWithGuarantees({ shape: 'cache' }, async (stage) => {
     stage.network.blackout(west);
     await isRepaired(stage, east, [host, naming(west)]);
   }));
 
 test('a forged acknowledgement for an unresponsive Region is paged and does not move clients', () =>
-  keepsPromises({}, async (stage) => {
+  runWithGuarantees({}, async (stage) => {
     const before = stage.see.published(east);
     stage.network.blackout(west);
     const value = { epoch: 9, region: west, promotedAt: new Date(stage.now()).toISOString(), by: 'ada' };
@@ -223,7 +227,7 @@ describe('an edit to a plain parameter is repaired without a restart', () => {
     ['cache', true, 'port'],
     ['cache-both-ways', false, 'configuration'],
   ])('%s: a page is sent, and it opens an incident: %s', (shape, hasServices, member) =>
-    keepsPromises({ shape, ecsServices: hasServices || undefined }, async (stage) => {
+    runWithGuarantees({ shape, ecsServices: hasServices || undefined }, async (stage) => {
       const name = `/failover/${stage.datastore}/${member}`;
       const before = plainHosts(stage, west);
       await stage.people.putParameter(west, name, foreign);
@@ -231,29 +235,29 @@ describe('an edit to a plain parameter is repaired without a restart', () => {
       expect(plainHosts(stage, west)).toEqual(before);
       expect(stage.ecs.restarts(west)).toEqual([]);
       expect(stage.see.pages(west).at(-1)?.detail?.message).toContain(`${name} was set to ${foreign} at `);
-      expect(wokenIn(stage)).toEqual(hasServices ? [west] : []);
+      expect(regionsWithIncident(stage)).toEqual(hasServices ? [west] : []);
     }),
   );
 
   test('a run that repeats its publication does not hide an edit', () =>
-    keepsPromises({}, async (stage) => {
+    runWithGuarantees({}, async (stage) => {
       await stage.people.start(west, { mode: 'switchover' });
       await untilPublished(stage, west);
       await stage.advance(5000);
       await stage.people.putParameter(west, names.plainParameter('sessions', 'primary'), foreign);
       await stage.advance(4 * minuteMs);
-      expect([plainHosts(stage, west).includes(foreign), wokenIn(stage)]).toEqual([false, [west]]);
+      expect([plainHosts(stage, west).includes(foreign), regionsWithIncident(stage)]).toEqual([false, [west]]);
     }));
 
   test('a page that SNS rejects is sent later, although the edit is gone', () =>
-    keepsPromises({}, async (stage) => {
+    runWithGuarantees({}, async (stage) => {
       const heal = stage.faults.add({ service: 'sns', region: east }, { kind: '500-before' });
       await stage.people.putParameter(east, names.plainParameter('sessions', 'primary'), foreign);
       await stage.advance(1.5 * minuteMs);
       expect(plainHosts(stage, east)).not.toContain(foreign);
       heal();
       await stage.advance(2 * minuteMs);
-      expect(wokenIn(stage)).toEqual([east]);
+      expect(regionsWithIncident(stage)).toEqual([east]);
     }));
 });
 
@@ -280,18 +284,18 @@ describe("while ElastiCache's API is down", () => {
   };
 
   test('an edit opens an incident, does not spread, and is repaired once the API responds', () =>
-    keepsPromises({}, async (stage) => {
+    runWithGuarantees({}, async (stage) => {
       const [real, heal] = [hostsIn(stage, west), failApi(stage, east)];
       await edit(stage, west, [host, separated, higher]);
       await stage.advance(3 * minuteMs);
-      expect([plainHosts(stage, west), wokenIn(stage)]).toEqual([real, [west]]);
+      expect([plainHosts(stage, west), regionsWithIncident(stage)]).toEqual([real, [west]]);
       heal();
       await stage.advance(3 * minuteMs);
       expect(hostsIn(stage, west)).toEqual(real);
     }));
 
   test('the next pass writes the remaining plain parameters of a real promotion', () =>
-    keepsPromises({}, async (stage) => {
+    runWithGuarantees({}, async (stage) => {
       const heal = interrupt(stage, west);
       stage.network.blackout(east);
       await untilPublished(stage, west);
@@ -300,11 +304,11 @@ describe("while ElastiCache's API is down", () => {
       expect(plainHosts(stage, west)).not.toEqual(hostsIn(stage, west));
       heal();
       await stage.advance(1.2 * minuteMs);
-      expect([plainHosts(stage, west), wokenIn(stage)]).toEqual([hostsIn(stage, west), []]);
+      expect([plainHosts(stage, west), regionsWithIncident(stage)]).toEqual([hostsIn(stage, west), []]);
     }));
 
   test('a real separation is kept, and the next pass finishes copying it', () =>
-    keepsPromises(separable, async (stage) => {
+    runWithGuarantees(separable, async (stage) => {
       await separate(stage);
       const heal = interrupt(stage, east);
       stage.network.heal(east);
@@ -314,12 +318,12 @@ describe("while ElastiCache's API is down", () => {
       expect(plainHosts(stage, east)).not.toEqual(hostsIn(stage, west));
       heal();
       await stage.advance(1.2 * minuteMs);
-      expect([plainHosts(stage, east), wokenIn(stage)]).toEqual([hostsIn(stage, west), []]);
+      expect([plainHosts(stage, east), regionsWithIncident(stage)]).toEqual([hostsIn(stage, west), []]);
       expect(stage.see.published(east)).toEqual(stage.see.published(west));
     }));
 
   test('the next pass updates a stale DNS record without the failed Region', () =>
-    keepsPromises(separable, async (stage) => {
+    runWithGuarantees(separable, async (stage) => {
       stage.network.route53('down');
       await separate(stage);
       await stage.advance(5 * minuteMs);
@@ -330,7 +334,7 @@ describe("while ElastiCache's API is down", () => {
     }));
 
   test('a break-glass value stays, and the next pass writes its plain parameters', () =>
-    keepsPromises({ shape: 'three' }, async (stage) => {
+    runWithGuarantees({ shape: 'three' }, async (stage) => {
       for (const region of stage.regions) await stage.people.turnSwitch(region, 'off');
       await stage.people.promote(west);
       await stage.advance(5 * minuteMs);
@@ -342,6 +346,6 @@ describe("while ElastiCache's API is down", () => {
       await stage.people.turnSwitch(europe, undefined);
       await stage.advance(1.2 * minuteMs);
       expect(stage.see.published(europe)).toMatchObject({ byHand: true, primary });
-      expect([plainHosts(stage, europe), wokenIn(stage)]).toEqual([[primary, reader], []]);
+      expect([plainHosts(stage, europe), regionsWithIncident(stage)]).toEqual([[primary, reader], []]);
     }));
 });

@@ -3,7 +3,7 @@ import { hostMembers, names } from '../../functions/contract/names.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { checkAll, describeViolation } from '../../sandbox/checkers.ts';
-import { alertOf } from '../explore/pager.ts';
+import { parseAlert } from '../explore/pager.ts';
 import { untilPaged, untilPublished } from '../scenarios/moves.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
@@ -14,7 +14,7 @@ export const [east, west, europe] = ['us-east-1', 'us-west-2', 'eu-central-1'];
 export const foreign = 'cache.stranger.example';
 
 /** Runs a story and checks every safety guarantee. */
-export const keepsPromises = async (setting: Partial<Scenario>, play: Scenario['play']): Promise<void> => {
+export const runWithGuarantees = async (setting: Partial<Scenario>, play: Scenario['play']): Promise<void> => {
   const { failure, record } = await simulateRun({
     seed: 1,
     scenario: {
@@ -60,10 +60,10 @@ export const plainHosts = ({ history, datastore }: Stage, region: string): reado
   );
 
 /** The Regions that have opened an incident for an edit. */
-export const wokenIn = ({ history }: Stage): readonly unknown[] =>
+export const regionsWithIncident = ({ history }: Stage): readonly unknown[] =>
   history.entries
     .filter(({ kind, name }) => kind === 'notice' && name.endsWith('failover-pager'))
-    .map(alertOf)
+    .map(parseAlert)
     .filter(({ key, state }) => key.includes('ParameterEdited') && state !== 'OK')
     .map(({ region }) => region);
 

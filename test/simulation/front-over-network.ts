@@ -1,5 +1,5 @@
-import { connectionReset, silence } from '../../sandbox/aws/front/parse-call.ts';
-import { scopeOf } from '../../sandbox/aws/front/request.ts';
+import { connectionReset, neverRespond } from '../../sandbox/aws/front/parse-call.ts';
+import { parseCredentialScope } from '../../sandbox/aws/front/request.ts';
 import type { Front } from '../../sandbox/aws/front.ts';
 import { type Clock, sleep } from '../../sandbox/clock.ts';
 import type { WorldPaths } from './paths.ts';
@@ -32,14 +32,14 @@ export const frontOverNetwork = (front: Front, { clock, random, paths, latencyMs
     await sleep(clock, 1 + Math.floor(random() * latencyMs) + distance + delayMs);
     if (signal?.aborted) throw connectionReset();
     const lost = loss > 0 && random() < loss;
-    if (lost && random() < 0.5) return silence(signal);
+    if (lost && random() < 0.5) return neverRespond(signal);
     const answer = await work();
-    return lost ? silence(signal) : answer;
+    return lost ? neverRespond(signal) : answer;
   };
   return {
     ...front,
     handle: (request, from, options = {}) => {
-      const to = scopeOf(request)?.region ?? from;
+      const to = parseCredentialScope(request)?.region ?? from;
       return travel({ from, to, signal: options.signal }, () => front.handle(request, from, options));
     },
     ask: (call, from, options = {}) =>

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { minute } from '../scenarios/moves.ts';
-import { asInitWrites, backUpAll, wakesIn } from '../stage/nights.ts';
+import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home, told } from './with-gdf.ts';
 
-const grouped = { ...asInitWrites, shape: 'caches' } as const;
+const grouped = { ...initDefaults, shape: 'caches' } as const;
 const oneEach = ['carts ALARM', 'catalog ALARM', 'legacy ALARM'];
 
 /** The cache and the first word of each dedup key, or the name of an alarm. */
@@ -26,7 +26,7 @@ test('a Region outage is one incident until its last cache is restored, and its 
   told(grouped, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     let lastRestoreAt = 0;
-    const incidents = await wakesIn(stage, async () => {
+    const incidents = await collectIncidents(stage, async () => {
       await lose(stage);
       await gdf('gdf restore catalog carts');
       await stage.advance(60 * minute);
@@ -46,12 +46,12 @@ test('a Region outage is one incident until its last cache is restored, and its 
 
 test('without the level, each cache opens its own incident', () =>
   told({ ...grouped, fewerWakes: true }, async (stage) => {
-    expect(named(await wakesIn(stage, lose))).toEqual(oneEach);
+    expect(named(await collectIncidents(stage, lose))).toEqual(oneEach);
   }));
 
 test('a second Region outage opens a new incident, as does a cache that is dead when the Region recovers', () =>
   told(grouped, async (stage) => {
-    const incidents = await wakesIn(stage, async () => {
+    const incidents = await collectIncidents(stage, async () => {
       await lose(stage);
       stage.of('legacy').caches.kill(home);
       await heal(stage);
@@ -74,14 +74,14 @@ test.each([
 ] as const)('an incident opens if %s', (_, site, kind, expected) =>
   told(grouped, async (stage) => {
     stage.faults.add(site, { kind });
-    expect(named(await wakesIn(stage, () => lose(stage, 6)))).toEqual(expected);
+    expect(named(await collectIncidents(stage, () => lose(stage, 6)))).toEqual(expected);
   }),
 );
 
 test('an outage whose page was never recorded does not leave an open incident that would mask the next one', () =>
   told({ ...grouped, shape: 'spares' }, async (stage) => {
     stage.faults.add({ ...publish, nth: 3 }, { kind: 'crash-after' });
-    const incidents = await wakesIn(stage, async () => {
+    const incidents = await collectIncidents(stage, async () => {
       stage.network.blackout(home);
       await stage.until('a page', () => stage.see.pages(away).length > 0, { within: 6 * minute });
       await heal(stage);
@@ -107,11 +107,11 @@ test('if the pager topic rejects a grouped page, each cache opens its own incide
   told(grouped, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     refuseOnePage(stage, away);
-    expect(named(await wakesIn(stage, lose))).toEqual(oneEach);
+    expect(named(await collectIncidents(stage, lose))).toEqual(oneEach);
     await gdf('gdf restore --all');
     await stage.advance(3 * minute);
     refuseOnePage(stage, home);
-    expect(named(await wakesIn(stage, heal))).toEqual(['carts OVER', 'catalog OVER', 'legacy OVER']);
+    expect(named(await collectIncidents(stage, heal))).toEqual(['carts OVER', 'catalog OVER', 'legacy OVER']);
   }));
 
 test('one incident opens if MeasureBackups stops, or if it fails for a cache other than the first', () =>
@@ -125,7 +125,7 @@ test('one incident opens if MeasureBackups stops, or if it fails for a cache oth
       Version: '2012-10-17',
       Statement: [{ Effect: 'Allow', Action: 's3:GetObject', Resource }],
     });
-    const incidents = await wakesIn(stage, () => stage.advance(6.5 * 60 * minute));
+    const incidents = await collectIncidents(stage, () => stage.advance(6.5 * 60 * minute));
     expect(incidents.map(({ region, key }) => `${region} ${key}`).sort()).toEqual([
       `${home} failover-catalog-backup-age`,
       `${away} failover-backups-unmeasured`,
@@ -138,9 +138,9 @@ test.each([
 ] as const)(
   'with fewerWakes %s, a failover from a dead cache while automation is paused opens incidents for %j',
   (fewerWakes, expected) =>
-    told({ ...asInitWrites, shape: 'two', fewerWakes }, async (stage, gdf) => {
+    told({ ...initDefaults, shape: 'two', fewerWakes }, async (stage, gdf) => {
       const wokenIn = async (play: () => Promise<void>) =>
-        (await wakesIn(stage, play)).map(({ key }) => key.split('/').at(-1)).sort();
+        (await collectIncidents(stage, play)).map(({ key }) => key.split('/').at(-1)).sort();
       await gdf('gdf pause sessions --reason maintenance');
       stage.caches.kill(home);
       await stage.advance(6 * minute);

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { namesIn, unnamedDeployment } from '../../functions/contract/deployment.ts';
+import { deploymentNames, unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { withOnlyBackups } from './only-backups.ts';
 import type { SimulatedWorld } from './world.ts';
@@ -9,9 +9,9 @@ const away = 'us-west-2';
 /** The messages that CloudWatch has sent to the pager about `caches-unwatched`, as `<Region> <state>`. */
 const pagesOf = ({ history }: SimulatedWorld): readonly string[] =>
   history.entries
-    .filter(({ kind, name }) => kind === 'notice' && name === namesIn(unnamedDeployment).pagerTopic)
+    .filter(({ kind, name }) => kind === 'notice' && name === deploymentNames(unnamedDeployment).pagerTopic)
     .filter(({ detail }) =>
-      String(detail?.subject).includes(namesIn(unnamedDeployment).operationAlarm('caches-unwatched')),
+      String(detail?.subject).includes(deploymentNames(unnamedDeployment).operationAlarm('caches-unwatched')),
     )
     .map(({ region, detail }) => `${region} ${String(detail?.subject).split(':')[0]}`);
 

@@ -2,11 +2,11 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { failingTask } from '../../sandbox/aws/services/ecs/model.ts';
 import { type Gdf, openGdf } from '../stage/actors/gdf.ts';
-import { asInitWrites } from '../stage/nights.ts';
+import { initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
-const seven = { ...asInitWrites, shape: 'seven', profile: 'economy' } as const;
+const seven = { ...initDefaults, shape: 'seven', profile: 'economy' } as const;
 
 /** The text that the details must contain if a row has this cell. */
 const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegExp, details: RegExp])[]>> = {

@@ -3,7 +3,7 @@ import type { Clock } from '../../sandbox/clock.ts';
 import type { LinkFault, Network } from '../../sandbox/network.ts';
 import type { LinkQuality, Path } from '../stage/stage.ts';
 import { breakNetwork, type Places, shapeNamed } from './partitions/shapes.ts';
-import type { Paths, Traffic, Way } from './redis/paths.ts';
+import type { LinkState, Paths, Traffic } from './redis/paths.ts';
 
 const kinds = ['api', 'cache', 'replication', 'clients'] as const satisfies readonly Path[];
 
@@ -25,7 +25,7 @@ export class WorldPaths implements Paths {
     this.#isolated = isolated;
   }
 
-  readonly connects = (from: Place, to: Place, traffic: Traffic): Way =>
+  readonly connects = (from: Place, to: Place, traffic: Traffic): LinkState =>
     traffic === 'cache' && from !== to && this.#isolated.includes(from) ? 'cut' : this.#network.way(from, to, traffic);
 
   readonly onChange = (listener: () => void): (() => void) => this.#network.onChange(listener);
@@ -69,7 +69,7 @@ export class WorldPaths implements Paths {
   }
 
   healAll(): void {
-    for (const region of this.#network.regions) if (this.#network.isDark(region)) this.#network.heal(region);
+    for (const region of this.#network.regions) if (this.#network.isUnreachable(region)) this.#network.heal(region);
     for (const broken of [...this.#broken]) this.#lift(broken);
     this.#network.setRoute53('shares-fate');
   }

@@ -3,14 +3,14 @@ import { endpointNames } from '../../sandbox/aws/services/elasticache.ts';
 import type { MemberHosts } from '../../sandbox/checkers.ts';
 import { administratorCall } from '../../sandbox/world/administrator.ts';
 import {
+  buildCacheSpec,
   plannedCaches,
   plannedClientAlarms,
   plannedDatastores,
   plannedZones,
-  specOf,
 } from '../../sandbox/world/datastores.ts';
 import { plannedServices } from '../../sandbox/world/ecs-services.ts';
-import { layoutAt } from '../../sandbox/world/layouts.ts';
+import { getClusterLayout } from '../../sandbox/world/layouts.ts';
 import type { Services } from '../../sandbox/world/services.ts';
 import { type Layout, secretName } from './assembly/shapes.ts';
 
@@ -38,7 +38,10 @@ export const populate = async (
     services.elasticache.addGlobalReplicationGroup({ id, primary, secondaries });
   }
   for (const cache of plannedCaches(config)) {
-    services.elasticache.addReplicationGroup({ ...specOf(config, cache), ...layoutAt(config, cache.primary, layout) });
+    services.elasticache.addReplicationGroup({
+      ...buildCacheSpec(config, cache),
+      ...getClusterLayout(config, cache.primary, layout),
+    });
     // A restored cluster without a user group has only an AUTH token.
     for (const region of config.regions) keepLogin(region, cache.name, cache.kind === 'serverless');
   }
@@ -61,7 +64,7 @@ export const hostsOf = (
         region,
         id,
         tls: access?.tls ?? false,
-        ...layoutAt(config, { region, id }, layout),
+        ...getClusterLayout(config, { region, id }, layout),
       });
       return [region, hosts];
     }),

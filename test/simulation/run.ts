@@ -1,7 +1,7 @@
 import { createClients } from '../stage/actors/clients.ts';
+import { createStage } from '../stage/create-stage.ts';
 import { outcomeOf } from '../stage/outcome.ts';
 import { type PhaseTimes, playScenario } from '../stage/play-scenario.ts';
-import { stageOf } from '../stage/stage-of.ts';
 import { blueprintOf } from './blueprint.ts';
 import { diceFor } from './dice.ts';
 import type { SimulationOptions, SimulationRun } from './run-record.ts';
@@ -55,7 +55,7 @@ export const play = async (options: SimulationOptions): Promise<SimulationRun> =
     const onFailure = (error: unknown): void => {
       failure ??= error instanceof Error ? error : new Error(String(error));
     };
-    const stage = stageOf({ world, clients, random: diceFor(seed, 'scenario'), onFailure });
+    const stage = createStage({ world, clients, random: diceFor(seed, 'scenario'), onFailure });
     const times: PhaseTimes = { beganAt: START, healedAt: START, convergedAt: undefined };
     const trouble = () => applySwarm(stage, swarm, seed);
     const scenarioRun = { world, clients, stage, scenario, trouble, lasting, patienceMs, onFailure };

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from '@jest/globals';
-import { timeOf } from '../../functions/shared/time.ts';
+import { formatTime } from '../../functions/shared/time.ts';
 import { codeUnder, pageOf, rowsUnder } from '../docs/markdown.ts';
-import { losePrimary, untilAsked } from '../scenarios/moves.ts';
-import { asInitWrites } from '../stage/nights.ts';
+import { losePrimary, untilApprovalRequested } from '../scenarios/moves.ts';
+import { initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { play } from './run.ts';
 
@@ -19,18 +19,18 @@ beforeAll(async () => {
   const story = async (stage: Stage): Promise<void> => {
     await stage.advance(lostAt - stage.now());
     losePrimary(stage);
-    await untilAsked(stage);
+    await untilApprovalRequested(stage);
     const { subject, message } = stage.see.pages(stage.preferred).at(-1)?.detail ?? {};
     sent = `${subject}\n\n${message}`;
     firstFailedCheck = stage.see.probe(stage.preferred)?.badSince ?? 0;
   };
-  const scenario = { name: 'sample-page', about: '', ...asInitWrites, play: story };
+  const scenario = { name: 'sample-page', about: '', ...initDefaults, play: story };
   const { failure } = await play({ seed: 1, scenario, patienceMs: 0 });
   if (failure) throw failure;
 });
 
 /** One more AWS call anywhere shifts the simulation's times and ids without making the sample wrong. */
-const withoutChance = (page: string): string =>
+const maskVariableParts = (page: string): string =>
   page
     .replace(/(--task-token '|"request":")[^'"]+/g, '$1…')
     .replace(/\d+(?= s\b| UTC)|(?<="lossBoundMs":|\dT)\d+/g, '…');
@@ -46,14 +46,14 @@ const marginOf = (page: string): number =>
   Number(/at most (\d+) s/.exec(page)?.[1]) - Number(/about (\d+) s/.exec(page)?.[1]);
 
 test('docs/operations.md shows the approval request as it is sent', () => {
-  expect(withoutChance(sent)).toBe(withoutChance(sample));
+  expect(maskVariableParts(sent)).toBe(maskVariableParts(sample));
   expect(marginOf(sent)).toBe(marginOf(sample));
 });
 
 test('the estimate runs from the last heartbeat to the first failed check, as docs/safety.md says', () => {
-  const estimateMs = Number(/"lossBoundMs":(\d+)/.exec(sent)?.[1]) - asInitWrites.policy.lossLimit * 1000;
+  const estimateMs = Number(/"lossBoundMs":(\d+)/.exec(sent)?.[1]) - initDefaults.policy.lossLimit * 1000;
   expect(sent).toContain(
-    `about ${Math.ceil(estimateMs / 1000)} s of writes. All writes before ${timeOf(firstFailedCheck - estimateMs)}`,
+    `about ${Math.ceil(estimateMs / 1000)} s of writes. All writes before ${formatTime(firstFailedCheck - estimateMs)}`,
   );
 });
 

@@ -1,5 +1,5 @@
 import { minuteMs } from '../../functions/shared/time.ts';
-import type { Ran } from '../stage/actors/gdf.ts';
+import type { GdfOutput } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home } from './with-gdf.ts';
 
@@ -15,7 +15,7 @@ export const loseHome = async (stage: Stage): Promise<void> => {
 export const regionsInUse = (stage: Stage) => caches.map((name) => stage.of(name).see.published(away)?.primaryRegion);
 
 /** The outcome of each cache, from a command with `--json`. */
-export const outcomesOf = ({ result }: Ran): Record<string, string> =>
+export const outcomesOf = ({ result }: GdfOutput): Record<string, string> =>
   Object.fromEntries(JSON.parse(result).map(({ cache, outcome }: Record<string, string>) => [cache, outcome]));
 
 /** The `restore` executions that are not dry runs. */
@@ -34,5 +34,5 @@ export const afterNextStart = (stage: Stage): { readonly signal: AbortSignal } =
 };
 
 /** The command of gdf below a heading. */
-export const offered = ({ text }: Ran, heading: string): string =>
+export const offered = ({ text }: GdfOutput, heading: string): string =>
   new RegExp(`${heading}.*:\\n.*?(gdf .*)`).exec(text)?.[1] ?? `nothing is offered in: ${text}`;

@@ -12,7 +12,7 @@ const [first, spare] = [
 ];
 
 /** The clusters that the two parameters and the DNS record point to. */
-const ledTo = ({ see }: Stage): readonly (string | undefined)[] => {
+const activeClusters = ({ see }: Stage): readonly (string | undefined)[] => {
   const published = [home, away].map((region) => see.published(region));
   const hosts = [...published.map((each) => each?.primary ?? each?.configuration), see.record()];
   return [...new Set(hosts.map((host) => see.clusterAt(host)?.id))];
@@ -41,7 +41,7 @@ test.each(['spares', 'sharded-spares'] as const)(
       );
       await stage.caches.write(spare, 'late');
       await backUp(stage, gdf);
-      expect(ledTo(stage)).toEqual([spare.id]);
+      expect(activeClusters(stage)).toEqual([spare.id]);
 
       stage.caches.kill(spare);
       const bothTaken = /delete-replication-group \S+ \S+ --replication-group-id catalog-use1 .*--region us-west-2/s;
@@ -62,19 +62,19 @@ test('a rollback is created alongside the active cluster, makes the later backup
     stage.caches.store(home, 500, { prefix: 'bad' });
     expect(await gdf(`gdf restore catalog --backup ${good}`)).toMatchObject(saying(1, /To inspect catalog-use1-b/));
     const damaged = await backUp(stage, gdf);
-    expect(ledTo(stage)).toEqual([first.id]);
+    expect(activeClusters(stage)).toEqual([first.id]);
 
     expect(await gdf('gdf restore catalog --existing --accept')).toMatchObject({ status: 0 });
     await stage.advance(3 * minuteMs);
     expect(await gdf('gdf restore catalog --existing --accept')).toMatchObject(saying(1, /--cluster-id/));
-    expect(ledTo(stage)).toEqual([spare.id]);
+    expect(activeClusters(stage)).toEqual([spare.id]);
     expect(await gdf('gdf backups catalog')).toMatchObject(saying(0, new RegExp(`\\? ${damaged} is suspect`)));
 
     const back = `gdf restore catalog --existing --cluster-id ${first.id}`;
     expect(await gdf(back)).toMatchObject(saying(1, /may contain corrupted data/));
     expect(await gdf(`${back} --accept`)).toMatchObject({ status: 0 });
     await stage.advance(3 * minuteMs);
-    expect(ledTo(stage)).toEqual([first.id]);
+    expect(activeClusters(stage)).toEqual([first.id]);
     expect(subjects(stage)).not.toMatch(/DATA LOST|DIFFERENCE|ALARM: catalog/);
   }));
 
@@ -105,7 +105,7 @@ test('if both parameters are deleted, clients stay with the spare', () =>
     await stage.advance(2 * minuteMs);
     for (const region of [home, away]) await stage.people.putParameter(region, '/failover/catalog/endpoint', undefined);
     await stage.advance(2 * minuteMs);
-    expect(ledTo(stage)).toEqual([spare.id]);
+    expect(activeClusters(stage)).toEqual([spare.id]);
   }));
 
 test('a deployment that removes the active spare does not send clients back, and reports what to restore', async () => {
@@ -128,7 +128,7 @@ test('a deployment that removes the active spare does not send clients back, and
     await stage.advance(2 * minuteMs);
     deploy(true);
     await stage.advance(6 * minuteMs);
-    expect(ledTo(stage)).toEqual([spare.id]);
+    expect(activeClusters(stage)).toEqual([spare.id]);
     expect(stage.see.pages(home).at(-1)?.detail?.message).toContain("restore.us-east-1.spare back to 'catalog-use1-b'");
     deploy(false);
     await stage.advance(12 * minuteMs);

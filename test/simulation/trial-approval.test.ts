@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { attendOutage } from '../../cli/runs/attend-outage.ts';
+import { handleGameDayOutage } from '../../cli/runs/game-day-outage.ts';
 import { at, heldAt } from '../functions/game-day/an-outage.ts';
-import { losePrimary, minute, untilAsked } from '../scenarios/moves.ts';
+import { losePrimary, minute, untilApprovalRequested } from '../scenarios/moves.ts';
 import { simulateRun } from '../simulation.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -24,9 +24,9 @@ const payload = {
 test('gdf trial --yes does not approve the failover of a real outage', async () => {
   const play = async (stage: Stage): Promise<void> => {
     losePrimary(stage);
-    await untilAsked(stage);
+    await untilApprovalRequested(stage);
     const gdf = openGdf(stage);
-    const { onStep, finish } = attendOutage(stage.session, { by: 'ada', approval: 'give' });
+    const { onStep, finish } = handleGameDayOutage(stage.session, { by: 'ada', approval: 'give' });
     onStep({ kind: 'left', state: 'HoldOutage', at: new Date(), payload });
     await stage.advance(minute).then(finish).finally(gdf.close);
     expect(stage.see.incident(day.away).approval).not.toHaveProperty('usedAt');

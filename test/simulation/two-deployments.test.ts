@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Config } from '../../functions/contract/config.ts';
 import { deployAssembly } from '../../sandbox/cloudformation.ts';
-import { mustSay } from '../stage/actors/gdf.ts';
+import { expectGdfOutput } from '../stage/actors/gdf.ts';
 import { sessionIn } from '../stage/actors/session.ts';
 import { misdirectedIn } from '../support/misdirected.ts';
 import { synthesise } from './assembly/synthesise.ts';
@@ -23,8 +23,8 @@ const approve = async (account: Account, { stage }: Team, topic: string): Promis
   const asked = () => pagesOn(account, topic).find((page) => page.startsWith('APPROVE?'));
   await stage.until('the request', () => asked() !== undefined, { within: 5 * minuteMs });
   const [command = ''] = /^gdf .*approve .*/m.exec(asked() ?? '') ?? [];
-  await mustSay(stage, command.replace('YOUR NAME', 'bob'), { status: 0, words: /pproved/ });
-  await stage.until('the failover', () => inUse(stage) === away && stage.see.takesWrites(away), {
+  await expectGdfOutput(stage, command.replace('YOUR NAME', 'bob'), { status: 0, words: /pproved/ });
+  await stage.until('the failover', () => inUse(stage) === away && stage.see.acceptsWrites(away), {
     within: 5 * minuteMs,
   });
 };
@@ -47,13 +47,16 @@ test('a lost Region fails both deployments over, each on its own approval, and e
     expect(ofStaging).toContain('failover-sessions-staging-primary-down');
     expect(ofStaging).not.toMatch(/sessions(?!-staging)/);
     expect(misdirectedIn(ofStaging ?? '')).toEqual([]);
-    await mustSay(staging.stage, 'gdf history', { status: 1, words: /sessions-staging/ });
-    await mustSay(staging.stage, 'gdf report --json', { status: 0, words: /bob/ });
+    await expectGdfOutput(staging.stage, 'gdf history', { status: 1, words: /sessions-staging/ });
+    await expectGdfOutput(staging.stage, 'gdf report --json', { status: 0, words: /bob/ });
   }));
 
 test('pausing one deployment does not affect the other', () =>
   withTwoDeployments(async (account) => {
-    await mustSay(account.staging.stage, 'gdf pause sessions-staging --reason test', { status: 0, words: /off/ });
+    await expectGdfOutput(account.staging.stage, 'gdf pause sessions-staging --reason test', {
+      status: 0,
+      words: /off/,
+    });
     account.world.network.blackout(home);
     await approve(account, account.production, 'failover');
     expect(pagesOn(account, 'staging-failover').join('\n')).not.toContain('APPROVE?');
@@ -66,7 +69,7 @@ test('a pause says that it has no effect, if another deployment has the datastor
       const words = new RegExp(
         `This switch has no effect in ${away}: the deployment ${name} does not include sessions`,
       );
-      await mustSay({ ...production.stage, session }, 'gdf pause sessions', { status: 0, words });
+      await expectGdfOutput({ ...production.stage, session }, 'gdf pause sessions', { status: 0, words });
     }
   }));
 

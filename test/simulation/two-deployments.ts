@@ -1,8 +1,8 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { type DeployedStack, deployAssembly, type Targets } from '../../sandbox/cloudformation.ts';
 import { createClients } from '../stage/actors/clients.ts';
+import { createStage } from '../stage/create-stage.ts';
 import type { Stage } from '../stage/stage.ts';
-import { stageOf } from '../stage/stage-of.ts';
 import { copyFor } from '../support/deployments.ts';
 import { configOf } from './assembly/shapes.ts';
 import { synthesise } from './assembly/synthesise.ts';
@@ -52,7 +52,7 @@ export const withTwoDeployments = async (play: (account: Account) => Promise<voi
     const teamOf = (index: 0 | 1): Team => {
       const own = { ...world, config: configs[index], stacks: stacks[index] ?? [] };
       const clients = Object.keys(own.config.datastores).map((name) => createClients(own, name));
-      const stage = stageOf({ world: own, clients, random: diceFor(1, 'scenario'), onFailure: failed.reject });
+      const stage = createStage({ world: own, clients, random: diceFor(1, 'scenario'), onFailure: failed.reject });
       return { stage, stacks: own.stacks };
     };
     const account = { world, targets: targets as Targets, production: teamOf(0), staging: teamOf(1) };

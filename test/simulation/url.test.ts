@@ -4,7 +4,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { untilPublished } from '../scenarios/moves.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
-import { east, foreign, keepsPromises, west, wokenIn } from './edits.ts';
+import { east, foreign, regionsWithIncident, runWithGuarantees, west } from './edits.ts';
 
 const nameOf = ({ datastore }: Stage, member: PlainMember) => names.plainParameter(datastore, member);
 
@@ -68,7 +68,7 @@ describe.each(withAndWithoutServices)('%s, with services: %s', (shape, ecsServic
   test.each([[[]], [['redis://a.example:6379/2', 'redis://b.example:6379/2']]])(
     'the upgrade writes only url and address, and does not page, if the user had %j there',
     (own) =>
-      keepsPromises({ shape, ecsServices }, async (stage) => {
+      runWithGuarantees({ shape, ecsServices }, async (stage) => {
         const from = await staysQuiet(stage, () => asBeforeUpgrade(stage, own));
         expect(writes(stage, west, from).map(({ member }) => member)).toEqual(addressMembers);
         expect(addressesIn(stage, west)).toEqual(publishedAddresses(stage, west));
@@ -76,13 +76,13 @@ describe.each(withAndWithoutServices)('%s, with services: %s', (shape, ecsServic
   );
 
   test("a user's SecureStrings are kept and do not cause a page", () =>
-    keepsPromises({ shape, ecsServices }, async (stage) => {
+    runWithGuarantees({ shape, ecsServices }, async (stage) => {
       const from = await staysQuiet(stage, () => asBeforeUpgrade(stage, ['own'], 'SecureString'));
       expect(writes(stage, west, from)).toEqual([]);
     }));
 
   test('an upgrade that Parameter Store throttles for minutes does not page', () =>
-    keepsPromises({ shape, ecsServices }, async (stage) => {
+    runWithGuarantees({ shape, ecsServices }, async (stage) => {
       const call = { service: 'ssm', operation: 'PutParameter', callers: 'functions' } as const;
       const heal = stage.faults.add(call, { kind: 'throttle' });
       await staysQuiet(stage, () => asBeforeUpgrade(stage));
@@ -93,7 +93,7 @@ describe.each(withAndWithoutServices)('%s, with services: %s', (shape, ecsServic
     }));
 
   test('repeated edits are repaired and paged, without the password, and restart nothing', () =>
-    keepsPromises({ shape, ecsServices }, async (stage) => {
+    runWithGuarantees({ shape, ecsServices }, async (stage) => {
       for (const password of ['first-secret', 'second-secret'])
         await stage.people.putParameter(west, nameOf(stage, 'url'), `redis://:${password}@${foreign}:6379`);
       await stage.people.putParameter(west, nameOf(stage, 'address'), `${foreign}:6379`);
@@ -102,14 +102,14 @@ describe.each(withAndWithoutServices)('%s, with services: %s', (shape, ecsServic
       const page = String(stage.see.pages(west).at(-1)?.detail?.message);
       expect(page).toMatch(/url was set to another value at .*address was set to cache\.stranger\.example:6379 at /s);
       expect(JSON.stringify(stage.history.entries.filter(({ kind }) => kind === 'notice'))).not.toContain('-secret');
-      expect([stage.ecs.restarts(west), wokenIn(stage)]).toEqual([[], ecsServices ? [west] : []]);
+      expect([stage.ecs.restarts(west), regionsWithIncident(stage)]).toEqual([[], ecsServices ? [west] : []]);
     }));
 });
 
 test.each(withAndWithoutServices.slice(0, 2))(
   "%s: a user's SecureStrings do not hold up a move",
   (shape, ecsServices) =>
-    keepsPromises({ shape, ecsServices }, async (stage) => {
+    runWithGuarantees({ shape, ecsServices }, async (stage) => {
       const from = await asBeforeUpgrade(stage, ['own'], 'SecureString');
       await stage.people.start(west, { mode: 'switchover' });
       await untilPublished(stage, west);
@@ -124,7 +124,7 @@ test.each(withAndWithoutServices.slice(0, 2))(
 );
 
 test("a service that reads a user's SecureString named url does not follow a move", () =>
-  keepsPromises({ ecsServices: true }, async (stage) => {
+  runWithGuarantees({ ecsServices: true }, async (stage) => {
     await asBeforeUpgrade(stage, ['own'], 'SecureString');
     stage.ecs.release(stage.ecs.web(west), { secrets: { REDIS_URL: nameOf(stage, 'url') } });
     await stage.people.start(west, { mode: 'switchover' });
@@ -134,7 +134,7 @@ test("a service that reads a user's SecureString named url does not follow a mov
   }));
 
 test('while automation is off, the upgrade writes nothing and does not page', () =>
-  keepsPromises({}, async (stage) => {
+  runWithGuarantees({}, async (stage) => {
     await stage.people.turnSwitch(west, 'off');
     await stage.advance(3 * minuteMs);
     const from = await staysQuiet(stage, () => asBeforeUpgrade(stage));
@@ -147,7 +147,7 @@ test('while automation is off, the upgrade writes nothing and does not page', ()
 test.each<Shape>(['spares', 'sharded-spares', 'serverless', 'lone-node'])(
   '%s: after a restore, each Region has written the new url and address before the host',
   (shape) =>
-    keepsPromises({ shape }, async (stage) => {
+    runWithGuarantees({ shape }, async (stage) => {
       const run = async (workflow: string, region: string) => {
         await stage.people.start(region, { datastore: undefined, cache: 'catalog' }, { workflow });
         await stage.advance(15 * minuteMs);

@@ -6,18 +6,18 @@ import type { Dynamodb } from '../../sandbox/aws/services/dynamodb.ts';
 import type { NewCluster } from '../../sandbox/aws/services/elasticache.ts';
 import { createLogs } from '../../sandbox/aws/services/logs.ts';
 import type { Clock } from '../../sandbox/clock.ts';
-import { type DeployedStack, type Targets, Trusts } from '../../sandbox/cloudformation.ts';
+import { type DeployedStack, type Targets, TrustPolicies } from '../../sandbox/cloudformation.ts';
 import { FaultPlan } from '../../sandbox/faults.ts';
 import { History } from '../../sandbox/history.ts';
 import { createLambdaRuntime, type LambdaRuntime } from '../../sandbox/lambda.ts';
 import { Network } from '../../sandbox/network.ts';
 import { Credentials } from '../../sandbox/world/administrator.ts';
-import { plannedCaches, plannedDatastores, regionsOf } from '../../sandbox/world/datastores.ts';
-import { type DeliveryQuality, deliveringLambda } from '../../sandbox/world/deliveries.ts';
-import { layoutAt } from '../../sandbox/world/layouts.ts';
-import { cacheOf } from '../../sandbox/world/logins.ts';
-import { noRedis } from '../../sandbox/world/redis-of-world.ts';
-import { createServices, type Services, servicesOf } from '../../sandbox/world/services.ts';
+import { findBackupCacheName } from '../../sandbox/world/credentials.ts';
+import { listWorldRegions, plannedCaches, plannedDatastores } from '../../sandbox/world/datastores.ts';
+import { type DeliveryQuality, withUnreliableDelivery } from '../../sandbox/world/deliveries.ts';
+import { getClusterLayout } from '../../sandbox/world/layouts.ts';
+import { noRedis } from '../../sandbox/world/redis-servers.ts';
+import { createServices, listFrontServices, type Services } from '../../sandbox/world/services.ts';
 import type { Layout } from './assembly/shapes.ts';
 import { diceFor, uuidOf } from './dice.ts';
 import { frontOverNetwork } from './front-over-network.ts';
@@ -92,7 +92,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
   const { seed, config, layout, clock, handlers, latencyMs, deploy } = options;
   const { account } = config;
   const history = new History(clock);
-  const network = new Network(regionsOf(config), history);
+  const network = new Network(listWorldRegions(config), history);
   const paths = new WorldPaths(network, isolatedRegions(config));
   const dice = (purpose: string) => diceFor(seed, purpose);
   const core = { clock, history, network, account };
@@ -109,7 +109,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     names,
     datastores: cachesOf(config).map(({ name, primary, secondaries, tls }) => {
       const password = passwords.get(name);
-      const common = { tls, ...layoutAt(config, primary, layout), ...(password !== undefined && { password }) };
+      const common = { tls, ...getClusterLayout(config, primary, layout), ...(password !== undefined && { password }) };
       return { primary, clusters: [primary, ...secondaries].map((cluster) => ({ ...cluster, ...common })), content };
     }),
   });
@@ -161,7 +161,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
       ...redis,
       create: (cluster, files) => redis.create(withUsers(cluster, config, passwords), files),
     },
-    lambda: deliveringLambda(lambda, { clock, random: dice('deliveries'), quality: deliveries }),
+    lambda: withUnreliableDelivery(lambda, { clock, random: dice('deliveries'), quality: deliveries }),
     logs,
   });
   const faults = new FaultPlan(dice('faults'), clock.now);
@@ -174,7 +174,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
       // Callers need no notice of a change, because their deadlines are shorter than any outage.
       onChange: () => () => {},
     },
-    services: servicesOf(services),
+    services: listFrontServices(services),
     authorize: services.iam.authorize,
     credentials: credentials.byAccessKey,
     faults,
@@ -184,7 +184,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
   const front = frontOverNetwork(near, { clock, random: dice('latency'), paths, latencyMs });
 
   await populate(services, { config, layout, passwords });
-  const targets = { ...services, lambda, trusts: new Trusts(), policies: new Map<string, unknown>() };
+  const targets = { ...services, lambda, trusts: new TrustPolicies(), policies: new Map<string, unknown>() };
   const stacks = await deploy(targets);
   return {
     config,
@@ -229,7 +229,7 @@ const isolatedRegions = ({ regions, datastores, backups = {} }: Config): readonl
 
 /** The users of a user group have the password of the cache. */
 const withUsers = (cluster: NewCluster, config: Config, passwords: ReadonlyMap<string, string>): NewCluster => {
-  const password = cluster.userGroups && passwords.get(cacheOf(config, cluster) ?? '');
+  const password = cluster.userGroups && passwords.get(findBackupCacheName(config, cluster) ?? '');
   return password ? { ...cluster, password } : cluster;
 };
 

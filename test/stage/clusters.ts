@@ -1,9 +1,9 @@
-import { clustersOf } from '../../functions/contract/backup-clusters.ts';
+import { listCacheClusters } from '../../functions/contract/backup-clusters.ts';
 import { names } from '../../functions/contract/names.ts';
-import { targetOf } from '../../functions/state/published-parameter.ts';
+import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import { type ClusterRef, endpointNames } from '../../sandbox/aws/services/elasticache.ts';
 import type { History } from '../../sandbox/history.ts';
-import { type Layout, layoutAt } from '../../sandbox/world/layouts.ts';
+import { getClusterLayout, type Layout } from '../../sandbox/world/layouts.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import { publishedIn, subjectIn } from './subject.ts';
 
@@ -35,14 +35,14 @@ export const clustersIn = (world: SimulatedWorld, name: string): Clusters => {
 
 const followClusters = (world: SimulatedWorld, name: string): Clusters => {
   const { replicationGroups = {}, access } = subjectIn(world, name) ?? {};
-  const all = clustersOf(world.config.backups?.[name] ?? { replicationGroups });
+  const all = listCacheClusters(world.config.backups?.[name] ?? { replicationGroups });
   const hostWith = (cluster: ClusterRef, layout: Layout): string => {
     const { configuration, primary } = endpointNames({ ...cluster, ...layout, tls: access?.tls ?? false });
     return configuration ?? primary ?? '';
   };
   // A replication group may reuse a standalone node's id, but has a different host.
   const hostsOf = (cluster: ClusterRef): readonly [first: string, ofGroup: string] => [
-    hostWith(cluster, layoutAt(world.config, cluster, world.layout)),
+    hostWith(cluster, getClusterLayout(world.config, cluster, world.layout)),
     hostWith(cluster, world.layout),
   ];
   const hosts = new Map(all.map((cluster) => [cluster, hostsOf(cluster)]));
@@ -76,7 +76,7 @@ const publicationsIn = (history: History, cache: string, withHost: Clusters['wit
     for (const { kind, name, region = '', detail } of history.entries.slice(read)) {
       if (kind !== 'effect' || name !== 'ssm:PutParameter' || detail?.parameter !== parameter) continue;
       const value = publishedIn(String(detail.value));
-      const cluster = value && withHost(targetOf(value));
+      const cluster = value && withHost(getTargetHost(value));
       if (cluster) published.set(region, [...(published.get(region) ?? []), cluster]);
     }
     read = history.entries.length;

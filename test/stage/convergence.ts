@@ -1,9 +1,9 @@
-import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
-import { highestOf, targetOf } from '../../functions/state/published-parameter.ts';
-import { differencesIn, type View } from '../../sandbox/checkers/convergence.ts';
-import { epochOfText } from '../../sandbox/checkers/reading/publications.ts';
+import { getTargetHost, withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { findViewDifferences, type View } from '../../sandbox/checkers/convergence.ts';
+import { parseEpochText } from '../../sandbox/checkers/reading/publications.ts';
 import type { Final } from '../simulation/run-record.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import { clustersIn, type Site } from './clusters.ts';
@@ -31,7 +31,7 @@ export const finalOf = (world: SimulatedWorld, datastore: string): Final => {
 
 /** Lists the remaining differences in all datastores and caches, and the executions that are still running. */
 export const differencesOf = (world: SimulatedWorld): readonly string[] => [
-  ...withClients(world.config).flatMap((name) => differencesIn(viewOf(world, name, primaryOf(world, name)))),
+  ...withClients(world.config).flatMap((name) => findViewDifferences(viewOf(world, name, primaryOf(world, name)))),
   ...unfinished(world),
 ];
 
@@ -56,7 +56,7 @@ export const viewOf = (world: SimulatedWorld, name: string, site: Site | undefin
         taskHosts: ecs.hosts(region),
       };
     }),
-    dns: { target: see.record(), epoch: epochOfText(epochRecordOf(world, name) ?? '') },
+    dns: { target: see.record(), epoch: parseEpochText(epochRecordOf(world, name) ?? '') },
     takeover: { isRaised: flag.isRaised(), target: flag.leadsTo() },
     key: { value: cluster && see.announced(cluster.region) },
   };
@@ -65,15 +65,17 @@ export const viewOf = (world: SimulatedWorld, name: string, site: Site | undefin
 /** The backups of a datastore's own cluster publish nothing. */
 const withClients = (config: Config): readonly string[] => [
   ...Object.keys(config.datastores),
-  ...Object.entries(config.backups ?? {}).flatMap(([name, cache]) => (datastoreBehind(config, cache) ? [] : name)),
+  ...Object.entries(config.backups ?? {}).flatMap(([name, cache]) =>
+    findBackedUpDatastore(config, cache) ? [] : name,
+  ),
 ];
 
 /** A cache under `backups` has no roles. Its primary is the cluster with the highest epoch. */
 const primaryOf = (world: SimulatedWorld, name: string): Site | undefined => {
   const see = viewsOf(world, name);
   if (world.config.datastores[name]) return see.writer();
-  const highest = highestOf(world.config.regions.map(see.published));
-  return highest && see.clusterAt(targetOf(highest));
+  const highest = withHighestEpoch(world.config.regions.map(see.published));
+  return highest && see.clusterAt(getTargetHost(highest));
 };
 
 const epochRecordOf = (world: SimulatedWorld, name: string): string | undefined => {

@@ -1,5 +1,5 @@
-import { namesIn } from '../../functions/contract/deployment.ts';
-import { takeoverOf } from '../../functions/contract/takeover.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { getTakeover } from '../../functions/contract/takeover.ts';
 import { administratorCall } from '../../sandbox/world/administrator.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import { subjectIn } from './subject.ts';
@@ -23,8 +23,8 @@ export const flagOf = (world: SimulatedWorld, datastore: string): StageFlag => {
   const { config, services, paths, history } = world;
   const { account } = config;
   const { dns = 'none' } = subjectIn(world, datastore) ?? {};
-  const { region = '', name = dns === 'none' ? '' : dns.record } = takeoverOf({ dns }) ?? {};
-  const bucket = namesIn(config).flagBucket(region);
+  const { region = '', name = dns === 'none' ? '' : dns.record } = getTakeover({ dns }) ?? {};
+  const bucket = deploymentNames(config).flagBucket(region);
   const ask = async (operation: string): Promise<void> => {
     if (!paths.reaches('outside', region, 'api')) throw new Error(`people cannot reach ${region} now`);
     history.append({ kind: 'client', region, name: 'people:Acted', detail: { by: 'people', region, operation } });

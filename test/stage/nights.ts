@@ -1,14 +1,21 @@
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { Policy } from '../../functions/contract/policy.ts';
-import { alertOf, type Incident, incidentsOf } from '../explore/pager.ts';
-import { losePrimary, minute, second, untilAsked, untilPublished, untilSettled } from '../scenarios/moves.ts';
+import { type Incident, incidentsOf, parseAlert } from '../explore/pager.ts';
+import {
+  losePrimary,
+  minute,
+  second,
+  untilApprovalRequested,
+  untilPublished,
+  untilSettled,
+} from '../scenarios/moves.ts';
 import type { Gdf } from './actors/gdf.ts';
 import type { Stage } from './stage.ts';
 
 /* On-call situations for the scenarios and the benchmark that count incidents. */
 
 /** The configuration that `gdf init` writes, with a pager. */
-export const asInitWrites = {
+export const initDefaults = {
   shape: 'default',
   profile: 'fast',
   policy: Policy.parse({}),
@@ -19,13 +26,16 @@ export const asInitWrites = {
 } as const;
 
 /** Runs the situation and returns the incidents that the pager opened during it. */
-export const wakesIn = async (stage: Stage, play: (stage: Stage) => Promise<void>): Promise<readonly Incident[]> => {
+export const collectIncidents = async (
+  stage: Stage,
+  play: (stage: Stage) => Promise<void>,
+): Promise<readonly Incident[]> => {
   const from = stage.now();
   await play(stage);
   const sent = stage.history.entries.filter(
-    ({ kind, name, at }) => kind === 'notice' && name === namesIn(stage.config).pagerTopic && at >= from,
+    ({ kind, name, at }) => kind === 'notice' && name === deploymentNames(stage.config).pagerTopic && at >= from,
   );
-  return incidentsOf({ alerts: sent.map(alertOf) });
+  return incidentsOf({ alerts: sent.map(parseAlert) });
 };
 
 /** Fills each cache under `backups`, backs it up, and waits until the other Region has the copy. */
@@ -84,7 +94,7 @@ const approveAll = async ({ preferred }: Stage, datastores: readonly Stage[]): P
 /** The primary Region is lost, operators decline after two minutes, and the Region is back five minutes later. */
 export const declined = async (stage: Stage): Promise<void> => {
   losePrimary(stage);
-  await untilAsked(stage);
+  await untilApprovalRequested(stage);
   await stage.advance(2 * minute);
   await stage.people.decline(stage.preferred, 'ann');
   await stage.advance(5 * minute);
@@ -136,7 +146,7 @@ export const flapping =
 /** For 15 minutes, data arrives a minute later than `lossLimit` allows. */
 export const lag = async ({ network, primary, preferred, advance }: Stage): Promise<void> => {
   // A sudden delay would look like replication that has stopped.
-  for (let delayMs = 5 * second; delayMs <= asInitWrites.policy.lossLimit * second + minute; delayMs += 5 * second) {
+  for (let delayMs = 5 * second; delayMs <= initDefaults.policy.lossLimit * second + minute; delayMs += 5 * second) {
     network.quality(primary, preferred, { delayMs }, 'replication');
     await advance(10 * second);
   }

@@ -48,12 +48,12 @@ export const playScenario = async (run: ScenarioRun, times: PhaseTimes): Promise
   world.start();
   for (const each of clients) each.start();
   await sleep(clock, settlingMs[config.datastores[stage.datastore]?.profile ?? 'economy']);
-  const endTrouble = trouble();
+  const endDisturbances = trouble();
   addLasting();
   times.beganAt = clock.now();
   await scenario.play(stage).catch(onFailure);
   heal(world, stage);
-  await endTrouble();
+  await endDisturbances();
   times.healedAt = clock.now();
   addLasting();
   times.convergedAt = await convergence(world, patienceMs);

@@ -1,25 +1,25 @@
-import { sparesOf } from '../../sandbox/checkers/reading/hosts.ts';
-import type { AcknowledgedWrite, RunRecord, Truth } from '../../sandbox/checkers.ts';
+import { getSpareHosts } from '../../sandbox/checkers/reading/hosts.ts';
+import type { AcknowledgedWrite, GroundTruth, RunRecord } from '../../sandbox/checkers.ts';
 import { plannedDatastores } from '../../sandbox/world/datastores.ts';
 import { hostsOf } from '../simulation/populate.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Clients } from './actors/clients.ts';
 
 /** Facts about a run that are known to its driver but not to the world. */
-type Driven = Pick<Truth, 'startedAt' | 'healedAt' | 'settled' | 'mustPromote' | 'hostile'>;
+type Driven = Pick<GroundTruth, 'startedAt' | 'healedAt' | 'settled' | 'mustPromote' | 'hostile'>;
 
 /** Builds the checkers' view of a simulated world up to now. */
 export const runRecordOf = (world: SimulatedWorld, clients: readonly Clients[], driven: Driven): RunRecord => {
   const { config, clock, history, layout } = world;
   const planned = plannedDatastores(config);
-  const truth: Truth = {
+  const truth: GroundTruth = {
     ...driven,
     endedAt: clock.now(),
     primaries: Object.fromEntries(planned.map(({ name, primary }) => [name, primary.region])),
     hosts: Object.fromEntries(
       Object.keys({ ...config.datastores, ...config.backups }).map((name) => [name, hostsOf(world, name)]),
     ),
-    spares: sparesOf(config, layout),
+    spares: getSpareHosts(config, layout),
     shards: Object.fromEntries(planned.map(({ name }) => [name, layout.shards ?? 1])),
     secrets: [...world.passwords.values()],
     // If no Region of a datastore accepts writes at the end, nobody can tell which of its writes are lost.

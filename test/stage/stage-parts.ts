@@ -4,7 +4,7 @@ import type { Place } from '../../sandbox/aws/service.ts';
 import type { Behaviour, ClusterRef, Delays, ElastiCache } from '../../sandbox/aws/services/elasticache.ts';
 import type { QueueBehaviour } from '../../sandbox/aws/services/sqs.ts';
 import type { Entry } from '../../sandbox/history.ts';
-import type { Idleness } from '../../sandbox/lambda/dormancy.ts';
+import type { InactivitySettings } from '../../sandbox/lambda/inactivity.ts';
 import type { Nemesis } from '../simulation/redis/model-redis.ts';
 import type { EngineBehaviour } from '../simulation/redis/surroundings.ts';
 import type { Site } from './clusters.ts';
@@ -145,7 +145,7 @@ export interface StageFunctions {
   readonly kill: (region: string, name: string) => number;
   readonly invoke: (region: string, name: string, payload: unknown) => Promise<unknown>;
   /** When Lambda deactivates an idle function in a VPC, and how long reactivation takes. */
-  readonly idleness: Idleness;
+  readonly idleness: InactivitySettings;
   /** Deactivates any function now, as Lambda does after a long time without invocations. */
   readonly deactivate: (region: string, name: string) => void;
   /** How the messages of its queue reach `Probe`. */
@@ -195,12 +195,12 @@ export interface StageViews {
   /** The Region whose cluster accepts writes now. */
   readonly writer: () => string | undefined;
   /** Whether every shard of a Region's cluster accepts writes, whatever ElastiCache says. */
-  readonly takesWrites: (site: Site) => boolean;
+  readonly acceptsWrites: (site: Site) => boolean;
   /** Whether applications can write to a Region's cluster, wherever they can reach it. */
   readonly serves: (site: Site) => boolean;
   /** Whether a function has paused the writes to this Region's cache. */
   readonly isPaused: (region: string) => boolean;
-  readonly isDark: (region: string) => boolean;
+  readonly isUnreachable: (region: string) => boolean;
   /** Whether there is a network partition between two live Regions, for any kind of traffic. */
   readonly isPartitioned: () => boolean;
   /** Whether a Region's cluster holds the key now. */

@@ -1,4 +1,4 @@
-import { tellsOf } from '../../sandbox/checkers/reading/agreement.ts';
+import { reportsProblemWith } from '../../sandbox/checkers/reading/agreement.ts';
 import { checkAll, describeViolation, type Violation } from '../../sandbox/checkers.ts';
 import type { SimulationRun } from '../simulation/run-record.ts';
 import type { Scenario } from './stage.ts';
@@ -34,7 +34,9 @@ const unsettled = ({ differences, history, record }: SimulationRun, { expect }: 
   if (differences.length === 0 || expect?.converges === false) return [];
   const pages = history.filter(({ kind, at }) => kind === 'page' && at > record.truth.endedAt - PAGED_WITHIN_MS);
   const { datastores, backups } = record.config;
-  const paged = Object.keys({ ...datastores, ...backups }).some((name) => pages.some((page) => tellsOf(page, name)));
+  const paged = Object.keys({ ...datastores, ...backups }).some((name) =>
+    pages.some((page) => reportsProblemWith(page, name)),
+  );
   return paged ? [] : differences.map((difference) => `not converged, and no page says so: ${difference}`);
 };
 

@@ -1,6 +1,6 @@
 import { Incident, ProbeMemory, ReconcileMemory } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
-import { normaliseName, valuesOf } from '../../sandbox/aws/services/route53/record-set.ts';
+import { getRecordValues, normaliseName } from '../../sandbox/aws/services/route53/record-set.ts';
 import type { Entry, History } from '../../sandbox/history.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import { clustersIn } from './clusters.ts';
@@ -29,13 +29,13 @@ export const viewsOf = (world: SimulatedWorld, datastore: string): StageViews =>
     pages: (region) => indexOf(world).pages.filter((page) => region === undefined || page.region === region),
     executions: (region) => executionsOf(world, region),
     writer: () => services.elasticache.writer(config.datastores[datastore]?.globalReplicationGroupId ?? '')?.region,
-    takesWrites: (site) => redis.truth.takesWrites(cluster(site)),
+    acceptsWrites: (site) => redis.truth.acceptsWrites(cluster(site)),
     serves: (site) =>
-      !network.isDark(cluster(site).region) && redis.truth.serves(cluster(site), world.passwords.get(datastore)),
+      !network.isUnreachable(cluster(site).region) && redis.truth.serves(cluster(site), world.passwords.get(datastore)),
     isPaused: (region) => redis.truth.isPaused(cluster(region)),
-    isDark: (region) => network.isDark(region),
+    isUnreachable: (region) => network.isUnreachable(region),
     isPartitioned: () => {
-      const alive = config.regions.filter((region) => !network.isDark(region));
+      const alive = config.regions.filter((region) => !network.isUnreachable(region));
       const kinds = ['api', 'replication', 'clients'] as const;
       return alive.some((from) => alive.some((to) => kinds.some((kind) => !network.reaches(from, to, kind))));
     },
@@ -49,7 +49,7 @@ export const viewsOf = (world: SimulatedWorld, datastore: string): StageViews =>
 export const recordOf = ({ services }: SimulatedWorld, name: string, type: 'CNAME' | 'TXT'): string | undefined => {
   const sets = services.route53.published().flatMap((zone) => zone.sets);
   const set = sets.find((each) => each.Name === normaliseName(name) && each.Type === type);
-  return set && valuesOf(set)[0];
+  return set && getRecordValues(set)[0];
 };
 
 interface Index {

@@ -16,7 +16,7 @@ import { requestSeparation } from '../../functions/handlers/request-separation.t
 import { separateRegion } from '../../functions/handlers/separate-region.ts';
 import { updateDns } from '../../functions/handlers/update-dns.ts';
 import { verifyCutover } from '../../functions/handlers/verify-cutover.ts';
-import { maxAfterlifeMs, maxExecutionMs } from '../../functions/state/claim.ts';
+import { maxExecutionMs, maxLingerMs } from '../../functions/state/claim.ts';
 import { pageOf } from '../docs/markdown.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { type Stage, stage } from '../support/ports.ts';
@@ -88,7 +88,7 @@ test('a failure in a branch does not end the other branch, and a failure of the 
 test('OpenIncident retries for as long as a crashed Reconcile may still be running', () => {
   const rule = tasks[0]?.state.Retry.find(({ ErrorEquals }) => ErrorEquals.includes('ReconcileAtWork'));
   expect(rule).toMatchObject({ IntervalSeconds: 2, MaxAttempts: 33, BackoffRate: 1 });
-  expect(2 * 33 * 1000).toBeGreaterThan(maxAfterlifeMs);
+  expect(2 * 33 * 1000).toBeGreaterThan(maxLingerMs);
 });
 
 test('the time limit of an execution is longer than any approval, and equals the age at which a claim counts as dead', () => {

@@ -7,7 +7,7 @@ import { createSns } from '../../sandbox/aws/services/sns.ts';
 import { createSqs } from '../../sandbox/aws/services/sqs.ts';
 import { createSsm } from '../../sandbox/aws/services/ssm.ts';
 import { createStates } from '../../sandbox/aws/services/states.ts';
-import { Permissions, type Targets, Trusts } from '../../sandbox/cloudformation.ts';
+import { Permissions, type Targets, TrustPolicies } from '../../sandbox/cloudformation.ts';
 import { History } from '../../sandbox/history.ts';
 import { createIam } from '../../sandbox/iam.ts';
 import type { FunctionSpec } from '../../sandbox/lambda.ts';
@@ -30,7 +30,7 @@ export const targetsForTest = () => {
     iam,
     s3: createS3({ ...core, authorize: iam.authorize }),
     route53: createRoute53({ ...core, delays: { apply: 0, insync: 0, healthCheck: 0 } }),
-    trusts: new Trusts(),
+    trusts: new TrustPolicies(),
     policies: new Map<string, unknown>(),
     permissions: new Permissions(),
     lambda: {

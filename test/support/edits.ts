@@ -1,5 +1,5 @@
 import type { MemberView } from '../../functions/ports.ts';
-import { withRefuted } from '../../functions/state/edited-parameter.ts';
+import { markRefutedParameters } from '../../functions/state/edited-parameter.ts';
 import type { Observation } from '../../functions/state/observation.ts';
 import { rememberEndpoints } from '../../functions/state/reported-endpoints.ts';
 import { east, memberView, west } from './sessions.ts';
@@ -20,5 +20,5 @@ export const judged = (facts: Facts, described: Readonly<Record<string, MemberVi
   const members = Object.entries({ ...usual, ...described }).flatMap(([region, member]) =>
     member ? [[region, member] as const] : [],
   );
-  return withRefuted({ ...observation(facts), reported }, { members: new Map(members) });
+  return markRefutedParameters({ ...observation(facts), reported }, { members: new Map(members) });
 };

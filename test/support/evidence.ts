@@ -1,4 +1,4 @@
-import type { Beside } from '../../functions/advice/beside-evidence.ts';
+import type { ExtraObservations } from '../../functions/advice/extra-observations.ts';
 import type { Confirmation, Evidence } from '../../functions/contract/evidence.ts';
 import type { Assessment } from '../../functions/contract/execution.ts';
 import type { Policy } from '../../functions/contract/policy.ts';
@@ -80,10 +80,10 @@ export const assessmentOf = (
 };
 
 /** A `Reconcile` pass that has observed nothing other than its evidence. */
-export const nothingBeside: Beside = {
+export const nothingBeside: ExtraObservations = {
   isAlone: false,
-  isPreferredDark: false,
-  isLoginRefused: false,
+  isPreferredUnreachable: false,
+  isAuthRejected: false,
   unread: undefined,
   unpublished: undefined,
 };

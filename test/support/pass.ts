@@ -1,9 +1,9 @@
-import { assessObservation } from '../../functions/health/assessed.ts';
-import type { Applied } from '../../functions/reconcile/pass.ts';
+import { assessObservation } from '../../functions/health/assess-observation.ts';
+import type { AppliedPass } from '../../functions/reconcile/pass.ts';
 import type { Observation } from '../../functions/state/observation.ts';
 
 /** A pass that has nothing to publish. */
-export const passOver = (look: Observation, parts: Partial<Applied> = {}): Applied => ({
+export const passOver = (look: Observation, parts: Partial<AppliedPass> = {}): AppliedPass => ({
   observation: look,
   assessed: assessObservation(look, parts.memory),
   owner: 'unknown',

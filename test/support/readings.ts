@@ -1,7 +1,7 @@
 import type { ProbeMemory } from '../../functions/contract/journal.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import type { ShardReading, TouchAnswer } from '../../functions/contract/touch.ts';
-import type { WitnessAnswer } from '../../functions/contract/witness.ts';
+import type { ShardReading, TouchResponse } from '../../functions/contract/touch.ts';
+import type { WitnessResponse } from '../../functions/contract/witness.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import type { Observation } from '../../functions/state/observation.ts';
 import { ago, east, endpointOf, groupView, memberView, metricAlarm, now, outside, sessions, west } from './sessions.ts';
@@ -37,7 +37,7 @@ export const shardLook = (parts: Partial<ShardReading> = {}): ShardReading => ({
   ...parts,
 });
 
-export const touchAnswer = (parts: Partial<TouchAnswer> = {}): TouchAnswer => ({
+export const touchAnswer = (parts: Partial<TouchResponse> = {}): TouchResponse => ({
   seenAt: now,
   local: { reach: 'alive', shards: [shardLook()] },
   remote: { reach: 'unreachable', wrote: false, detail: 'connect ETIMEDOUT' },
@@ -73,7 +73,7 @@ export const probeMemory = (parts: Partial<ProbeMemory> = {}): ProbeMemory => ({
   ...parts,
 });
 
-export const witnessAnswer = (parts: Partial<WitnessAnswer> = {}): WitnessAnswer => ({
+export const witnessAnswer = (parts: Partial<WitnessResponse> = {}): WitnessResponse => ({
   seenAt: now,
   region: east,
   api: 'dark',

@@ -3,7 +3,7 @@ import type { Run } from '../../functions/contract/execution.ts';
 import type { Claim, Incident, Intent } from '../../functions/contract/journal.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { RunState } from '../../functions/contract/run-state.ts';
-import { canonical } from '../../functions/state/published-parameter.ts';
+import { canonicalJson } from '../../functions/state/published-parameter.ts';
 import { endpointParameter, type Stage, switchParameter } from './ports.ts';
 import { ago, east, endpointOf, instant, now, west } from './sessions.ts';
 
@@ -77,7 +77,7 @@ export const claimedBy =
 export const publishedAs =
   (record: PublishedEndpoint, region = west): Change =>
   ({ ports }) =>
-    ports.parameters.set(region, endpointParameter, canonical(record));
+    ports.parameters.set(region, endpointParameter, canonicalJson(record));
 
 export const really =
   (parts: Partial<Stage['reality']>): Change =>

@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 import type { Intent, ReconcileMemory } from '../../functions/contract/journal.ts';
-import { assessObservation } from '../../functions/health/assessed.ts';
+import { assessObservation } from '../../functions/health/assess-observation.ts';
 import type { CallResult, GroupView } from '../../functions/ports.ts';
 import type { PlanInput, ReconcileAction } from '../../functions/reconcile/action.ts';
 import { planReconcile } from '../../functions/reconcile/plan.ts';

@@ -3,7 +3,7 @@ import { type AttributeValue, DynamoDBClient, GetItemCommand } from '@aws-sdk/cl
 import { expect } from '@jest/globals';
 import { Redis } from 'ioredis';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { recordOf } from '../../sandbox/checkers/record-of-world.ts';
+import { buildRunRecord } from '../../sandbox/checkers/run-record.ts';
 import { checkAll, describeViolation } from '../../sandbox/checkers.ts';
 import { clientErrors, noWorldDelays, startWorld, type World, type WorldOptions } from '../../sandbox/world.ts';
 import { eventually } from './eventually.ts';
@@ -53,7 +53,7 @@ const applicationWrites = async (world: World): Promise<void> => {
 export const stop = async (world: World): Promise<void> => {
   const pids = [...world.redis.values()].flatMap((servers) => servers.pids());
   const running = runningExecutions(world);
-  const violations = checkAll(recordOf(world, { alarmsAsked: true })).map(describeViolation);
+  const violations = checkAll(buildRunRecord(world, { alarmsOnDemand: true })).map(describeViolation);
   await world.stop();
   expect(running).toEqual([]);
   expect(violations).toEqual([]);

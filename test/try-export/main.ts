@@ -18,7 +18,10 @@ const startUser: Start<User> = async (place) => {
 };
 
 /** Runs a scenario in its own account, stopping at the first failed step. */
-const play = async <Who>(name: string, { story, start }: { story: Story<Who>; start: Start<Who> }): Promise<void> => {
+const runScenario = async <Who>(
+  name: string,
+  { story, start }: { story: Story<Who>; start: Start<Who> },
+): Promise<void> => {
   if (name !== (only ?? name)) return;
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-try-export-'));
   const { user, stop } = await start({ tools, folder });
@@ -38,6 +41,6 @@ const play = async <Who>(name: string, { story, start }: { story: Story<Who>; st
 
 console.log('AWS is emulated on loopback, and no function runs.');
 await Promise.all([
-  ...Object.entries(stories).map(([name, story]) => play(name, { story, start: startUser })),
-  play('caches', { story: ownedCaches, start: startOwner }),
+  ...Object.entries(stories).map(([name, story]) => runScenario(name, { story, start: startUser })),
+  runScenario('caches', { story: ownedCaches, start: startOwner }),
 ]);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import demo from '../../failover.config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { pluginsForTofu } from '../support/plugins-for-tofu.ts';
 import type { User } from './user.ts';
 
@@ -11,8 +11,8 @@ export type Story<Who = User> = Readonly<Record<string, (user: Who) => Promise<u
 
 const { backups: _backups, ...withoutBackups } = demo;
 const standby = { name: 'failover-us-west-2', region: 'us-west-2' };
-const flagBucket = namesIn(demo).flagBucket(standby.region);
-const backupBucket = namesIn(demo).backupBucket(standby.region);
+const flagBucket = deploymentNames(demo).flagBucket(standby.region);
+const backupBucket = deploymentNames(demo).backupBucket(standby.region);
 
 /** CloudFormation cannot create a bucket that already exists, so its stack rolls back while `work` runs. */
 const whileTaken = async ({ aws }: User, bucket: string, work: () => Promise<unknown>): Promise<void> => {
@@ -119,7 +119,7 @@ const withScript: Story = {
       await user.aws(region, `cloudformation wait stack-delete-complete --stack-name ${name}`);
     }
     for (const region of new Set(user.stacks().map((stack) => stack.region)))
-      await user.aws(region, `s3 rb --force s3://${namesIn(demo).codeBucket(region)}`);
+      await user.aws(region, `s3 rb --force s3://${deploymentNames(demo).codeBucket(region)}`);
     await user.expectRemoved();
   },
   'a call creates everything again': deployAndCheck,

@@ -6,7 +6,7 @@ import { isDeepStrictEqual, promisify } from 'node:util';
 import { type ExportedStack, readIndex, scriptFile } from '../../cli/export/export-index.ts';
 import demo from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { EmulatedAws } from './emulated-aws.ts';
 
 /** A user with their own folder, whose programs can only reach the emulated account. */
@@ -30,7 +30,7 @@ export const userOf = (account: EmulatedAws, { tools, folder }: { tools: string;
    */
   const templateOf = async ({ name, region }: Pick<ExportedStack, 'name' | 'region'>): Promise<unknown> => {
     const { TemplateBody } = await read(region, `cloudformation get-template --stack-name ${name}`);
-    const objects = await aws(region, `s3 ls --recursive s3://${namesIn(demo).codeBucket(region)}`);
+    const objects = await aws(region, `s3 ls --recursive s3://${deploymentNames(demo).codeBucket(region)}`);
     const gone = JSON.stringify(TemplateBody)
       .match(/functions\/\w+\.zip/g)
       ?.filter((key) => !objects.includes(key));

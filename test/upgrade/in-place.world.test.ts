@@ -1,16 +1,16 @@
 import { afterEach, expect } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { withService } from '../../sandbox/application/plan.ts';
 import { type Assembly, readAssembly } from '../../sandbox/cloudformation.ts';
-import { withPublished } from '../../sandbox/drill/restore/published.ts';
+import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
-import { assemblyOf, type World } from '../../sandbox/world.ts';
+import { getCloudAssembly, type World } from '../../sandbox/world.ts';
 import { runGdf } from '../cli/run-gdf.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, look, outageUntil, reconcile, run, settledWorld, stop, watch, west } from '../support/world.ts';
@@ -40,12 +40,12 @@ withRelease.each([
   `runs that began on ${sixthRelease} succeed after an upgrade %s${skipped}`,
   async (_, next) => {
     released ??= releasedAssembly(sixthRelease, config);
-    const assembly = readAssembly(await assemblyOf(next));
+    const assembly = readAssembly(await getCloudAssembly(next));
     world = await settledWorld({ config, assembly: released, maxWorkers: 30 });
     const services = { ...world.services, lambda: world.lambda };
     const stacks = LiveStack.allOf(readAssembly(released), { stacks: world.stacks, services });
     await watchCachesFirst(world);
-    await withPublished(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
+    await withPublishedClient(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
     await makeFirstBackups(world);
     await world.invoke(west, 'Restart');
     const rolesBefore = rolesOfRestart();
@@ -65,7 +65,7 @@ withRelease.each([
     const seen = watch(world);
     await whenIdle(() => world.advance(createMs));
     expect(await resultOf(restore)).toMatchObject({ outcome: 'restored' });
-    expect(await withPublished(world, { cache, region: west }, (client) => client.get('item'))).toBe('backed up');
+    expect(await withPublishedClient(world, { cache, region: west }, (client) => client.get('item'))).toBe('backed up');
     expect(await write(cache, west)).toBe(1);
 
     world.heal(east);
@@ -153,8 +153,8 @@ const resultOf = async (execution: string): Promise<unknown> => {
 };
 
 const write = (name: string, region: string): Promise<number> =>
-  withPublished(world, { cache: name, region }, (client) => client.incr('writes'));
+  withPublishedClient(world, { cache: name, region }, (client) => client.incr('writes'));
 
 /** `Restart` identifies its installation by its role name. If the name changes, it forgets any pending restarts. */
 const rolesOfRestart = () =>
-  [east, west].map((region) => world.lambda.find(namesIn(config).restart, region)?.environment.INSTALLATION);
+  [east, west].map((region) => world.lambda.find(deploymentNames(config).restart, region)?.environment.INSTALLATION);

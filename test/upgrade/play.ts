@@ -2,7 +2,14 @@
  * Simulates outages while some Regions still run a release and others run this version. Prints a JSON line with each
  * outage's name and problems. The argument `last` or `earlier` selects the releases.
  */
-import { epochIn, untilAsked, untilKey, untilPaged, untilPublished, untilSettled } from '../scenarios/moves.ts';
+import {
+  epochIn,
+  untilApprovalRequested,
+  untilKey,
+  untilPaged,
+  untilPublished,
+  untilSettled,
+} from '../scenarios/moves.ts';
 import type { Code } from '../simulation/functions/handlers.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Shape, Stage } from '../stage/stage.ts';
@@ -256,7 +263,7 @@ const upgrades: readonly Upgrade[] = [
     shape: 'default',
     play: async (stage) => {
       stage.caches.kill(stage.primary);
-      await untilAsked(stage);
+      await untilApprovalRequested(stage);
       await untilPaged(stage, 'test writes from within us-east-1 are failing', minute);
       await stage.people.approve(stage.preferred, 'ann');
       await promoted(stage);
@@ -280,7 +287,7 @@ const upgrades: readonly Upgrade[] = [
 /** The functions in a member Region without backups or game days. The first release has only these and the witness. */
 const restarted = [...(await releasedHandlers(firstRelease)).keys()].filter((name) => name !== 'Witness');
 
-const playOne = async (
+const runUpgrade = async (
   code: ReadonlyMap<string, Code>,
   { name, old, play, takeover, ecsServices, shape = 'two', promotions = 1 }: Upgrade,
 ): Promise<readonly string[]> => {
@@ -312,13 +319,13 @@ const playOne = async (
     ...(made === promotions ? [] : [`${made} promotions`]),
     ...refused.map(({ name: each, region, detail }) => `${each} in ${region}: ${detail?.error}`),
     ...run.differences.filter(
-      (each) => !['us-east-1', 'us-west-2'].some((region) => isOld(region) && isLacking(each, region)),
+      (each) => !['us-east-1', 'us-west-2'].some((region) => isOld(region) && isExpectedGap(each, region)),
     ),
   ];
 };
 
 /** The key is not created while any Region runs a release, and that Region does not write `url` or `address`. */
-const isLacking = (difference: string, region: string): boolean =>
+const isExpectedGap = (difference: string, region: string): boolean =>
   new RegExp(`^the key .* nothing$|/(url|address) in ${region} contains nothing,`).test(difference);
 
 /** A release has no `Restart`, but runs under the templates of this version. */
@@ -329,5 +336,5 @@ const isChosen = ({ release }: Upgrade): boolean => !from || from === (release =
 
 for (const upgrade of upgrades.filter(isChosen)) {
   const code = new Map([...(await releasedHandlers(upgrade.release)), ['Restart', notDeployed]]);
-  console.log(JSON.stringify({ name: upgrade.name, problems: await playOne(code, upgrade) }));
+  console.log(JSON.stringify({ name: upgrade.name, problems: await runUpgrade(code, upgrade) }));
 }

@@ -4,7 +4,7 @@ import { withService } from '../../sandbox/application/plan.ts';
 import { deployAssembly, readAssembly } from '../../sandbox/cloudformation.ts';
 import type { PolicyDocument } from '../../sandbox/iam/policy.ts';
 import type { Iam } from '../../sandbox/iam.ts';
-import { assemblyOf } from '../../sandbox/world.ts';
+import { getCloudAssembly } from '../../sandbox/world.ts';
 import { targetsForTest } from '../support/deploy-targets.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { skipped, withRelease } from './played.ts';
@@ -24,8 +24,8 @@ const config = withService(large, 'catalog');
 
 const synthesise = async () => ({
   release: releasedAssembly(sixthRelease, config),
-  plain: await assemblyOf(config),
-  compact: await assemblyOf({ ...config, compact: true }),
+  plain: await getCloudAssembly(config),
+  compact: await getCloudAssembly({ ...config, compact: true }),
 });
 let synthesised: ReturnType<typeof synthesise> | undefined;
 const assemblies = () => {
@@ -42,7 +42,8 @@ withRelease.each([
   async (from, to) => {
     const all = await assemblies();
     expect(JSON.stringify(readAssembly(all[to]).stacks)).toContain('OverflowPolicy');
-    for (const reversed of [false, true]) expect(await gapsIn(all[from], { to: all[to], reversed })).toEqual([]);
+    for (const reversed of [false, true])
+      expect(await findPermissionGaps(all[from], { to: all[to], reversed })).toEqual([]);
   },
 );
 
@@ -51,7 +52,7 @@ withRelease(
   `turning compact off leaves functions without permissions until the update reaches them${skipped}`,
   async () => {
     const { compact, plain } = await assemblies();
-    expect(await gapsIn(compact, { to: plain, reversed: false })).toContainEqual(
+    expect(await findPermissionGaps(compact, { to: plain, reversed: false })).toContainEqual(
       expect.stringMatching(/PublishParameters.* lacks .* after update .*AssessHealthRole/),
     );
   },
@@ -68,19 +69,22 @@ const deployed = async (directory: string) => {
  * update. Permission to write to a replaced log group therefore does not count. At the end, the roles must match a
  * first deployment.
  */
-const gapsIn = async (from: string, { to, reversed }: { to: string; reversed: boolean }): Promise<string[]> => {
+const findPermissionGaps = async (
+  from: string,
+  { to, reversed }: { to: string; reversed: boolean },
+): Promise<string[]> => {
   const [{ stacks, iam }, fresh] = [await deployed(from), await deployed(to)];
   const assembly = readAssembly(to);
   const gaps = new Map<string, string>();
   for (const [index, stack] of stacks.entries()) {
-    const after = rightsIn(fresh.stacks[index] as LiveStack, fresh.iam);
-    const before = rightsIn(stack, iam);
+    const after = listPermissionsByResource(fresh.stacks[index] as LiveStack, fresh.iam);
+    const before = listPermissionsByResource(stack, iam);
     const checked = new Map(before);
     for await (const { action, resource } of stack.update(assembly, { reversed }))
-      for (const [id, rights] of rightsIn(stack, iam)) {
-        if (checked.get(id) === rights || gaps.has(id)) continue;
-        checked.set(id, rights);
-        const lost = [...(before.get(id) ?? [])].find((right) => after.get(id)?.has(right) && !rights.has(right));
+      for (const [id, permissions] of listPermissionsByResource(stack, iam)) {
+        if (checked.get(id) === permissions || gaps.has(id)) continue;
+        checked.set(id, permissions);
+        const lost = [...(before.get(id) ?? [])].find((right) => after.get(id)?.has(right) && !permissions.has(right));
         if (lost) gaps.set(id, `${id} lacks ${lost} after ${action} ${resource.logicalId}`);
       }
   }
@@ -94,11 +98,11 @@ const rolesIn = (iam: Iam) =>
   );
 
 /** Returns the current permissions of each resource that has a role. */
-const rightsIn = ({ resources, region }: LiveStack, iam: Iam): Map<string, ReadonlySet<string>> =>
+const listPermissionsByResource = ({ resources, region }: LiveStack, iam: Iam): Map<string, ReadonlySet<string>> =>
   new Map(
     [...resources].flatMap(([id, { properties }]) => {
       const arn = properties.Role ?? properties.RoleArn ?? Object(properties.Target).RoleArn;
-      return arn === undefined ? [] : [[`${id} in ${region}`, rightsOf(iam.role(arn)?.policies ?? [])]];
+      return arn === undefined ? [] : [[`${id} in ${region}`, listRolePermissions(iam.role(arn)?.policies ?? [])]];
     }),
   );
 
@@ -106,17 +110,17 @@ const rightsIn = ({ resources, region }: LiveStack, iam: Iam): Map<string, Reado
 const known = new WeakMap<object, { count: number; rights: ReadonlySet<string> }>();
 
 /** Each permission is also listed without its conditions, so that it still counts if the update changes them. */
-const rightsOf = (policies: readonly PolicyDocument[]): ReadonlySet<string> => {
+const listRolePermissions = (policies: readonly PolicyDocument[]): ReadonlySet<string> => {
   const cached = known.get(policies);
   if (cached?.count === policies.length) return cached.rights;
-  const rights = new Set<string>();
+  const permissions = new Set<string>();
   for (const { effect, actions, resources, conditions } of policies.flat()) {
     if (effect !== 'Allow') continue;
     const when = JSON.stringify(conditions);
     for (const action of actions.patterns)
       for (const resource of resources.patterns)
-        rights.add(`${action} on ${resource}`).add(`${action} on ${resource} if ${when}`);
+        permissions.add(`${action} on ${resource}`).add(`${action} on ${resource} if ${when}`);
   }
-  known.set(policies, { count: policies.length, rights });
-  return rights;
+  known.set(policies, { count: policies.length, rights: permissions });
+  return permissions;
 };

@@ -1,14 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { resolve } from '../../sandbox/cloudformation/intrinsics.ts';
 import { registry } from '../../sandbox/cloudformation/registry.ts';
-import { contextOf, inOrder, lookupIn } from '../../sandbox/cloudformation/stack.ts';
+import { createDeployContext, createStackLookup, sortResources } from '../../sandbox/cloudformation/stack.ts';
 import {
   type AssembledStack,
   type Assembly,
   type DeployedResource,
   type DeployedStack,
   type Targets,
-  Trusts,
+  TrustPolicies,
 } from '../../sandbox/cloudformation.ts';
 import type { Iam } from '../../sandbox/iam.ts';
 
@@ -74,7 +74,7 @@ export class LiveStack {
   private constructor(assembly: Assembly, { deployed, services }: { deployed: DeployedStack; services: Services }) {
     this.#stack = stackIn(assembly, deployed.name);
     this.#assets = assembly.assets;
-    this.#targets = { ...services, trusts: new Trusts(), policies: new Map() };
+    this.#targets = { ...services, trusts: new TrustPolicies(), policies: new Map() };
     for (const resource of deployed.resources) {
       const properties = this.#propertiesOf(resource.logicalId);
       this.resources.set(resource.logicalId, { ...resource, properties });
@@ -169,12 +169,12 @@ export class LiveStack {
   #deploy({ logicalId, type, properties }: Omit<LiveResource, 'ref'>, targets: Targets = this.#targets) {
     const kind = registry[type];
     if (!kind) throw this.#notSimulated({ logicalId, type }, 'this type');
-    return kind.deploy(properties, contextOf(this.#stack, { logicalId, targets, assets: this.#assets }));
+    return kind.deploy(properties, createDeployContext(this.#stack, { logicalId, targets, assets: this.#assets }));
   }
 
   #propertiesOf(logicalId: string): Properties {
     const { Properties } = this.#stack.template.Resources[logicalId] ?? {};
-    return resolve(Properties, lookupIn(this.#stack, this.resources)) as Properties;
+    return resolve(Properties, createStackLookup(this.#stack, this.resources)) as Properties;
   }
 
   #notSimulated({ logicalId, type }: Pick<LiveResource, 'logicalId' | 'type'>, what: string): Error {
@@ -193,9 +193,9 @@ const stackIn = ({ stacks }: Assembly, name: string): AssembledStack => {
 };
 
 const ordered = ({ template }: AssembledStack, reversed: boolean): readonly string[] => {
-  if (!reversed) return inOrder(template);
+  if (!reversed) return sortResources(template);
   const resources = Object.entries(template.Resources).map(
     ([id, resource]) => [id, { ...resource, DependsOn: resource.DependsOn.toReversed() }] as const,
   );
-  return inOrder({ Resources: Object.fromEntries(resources.toReversed()) });
+  return sortResources({ Resources: Object.fromEntries(resources.toReversed()) });
 };

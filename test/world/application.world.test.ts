@@ -1,22 +1,22 @@
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
 import { terminal } from '../../cli/terminal.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { rehearsalOf } from '../../sandbox/application/rehearsal.ts';
-import { playedConfig } from '../../sandbox/commands/played-config.ts';
-import { DrilledApplication } from '../../sandbox/drill/application/drilled-application.ts';
-import { figuresOf } from '../../sandbox/drill/application/observed.ts';
-import { judge } from '../../sandbox/drill/checks.ts';
+import { prepareRehearsal } from '../../sandbox/application/rehearsal.ts';
+import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
+import { DrillApplication } from '../../sandbox/drill/application/drill-application.ts';
+import { summariseApplication } from '../../sandbox/drill/application/observed.ts';
+import { runDrillChecks } from '../../sandbox/drill/checks.ts';
 import { type Clients, startClients } from '../../sandbox/drill/clients/start-clients.ts';
 import { descendants, isAlive } from '../../sandbox/drill/machine.ts';
 import { observe } from '../../sandbox/drill/observe.ts';
-import { awaitApplication, followRestore } from '../../sandbox/drill/restore/application.ts';
+import { awaitApplication, awaitRestoreRollout } from '../../sandbox/drill/restore/application.ts';
 import { fill } from '../../sandbox/drill/restore/dataset.ts';
-import { withPublished } from '../../sandbox/drill/restore/published.ts';
+import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { loseAndRestore } from '../../sandbox/drill/restore/run.ts';
-import { sceneOf } from '../../sandbox/drill/scene.ts';
+import { selectDrillScene } from '../../sandbox/drill/scene.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { makeFirstChecks } from '../../sandbox/world/first-checks.ts';
-import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { runFirstChecks } from '../../sandbox/world/first-checks.ts';
+import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { entryPoint } from '../docs/entry-point.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, failOver, published, reconcile, west } from '../support/world.ts';
@@ -32,39 +32,47 @@ const served = <T>(caches: Readonly<Record<string, T>> = {}) =>
       return [service, { ...cache, ecsServices: { [east]: services, [west]: services } }];
     }),
   );
-const demo = await playedConfig({ tls: true, clusterMode: true });
+const demo = await loadSimulatedConfig({ tls: true, clusterMode: true });
 const config: Config = { ...demo, datastores: served(demo.datastores), backups: served(demo.backups) };
-const scene = sceneOf(config);
+const scene = selectDrillScene(config);
 
 let world: World;
 let clients: Clients;
-let application: DrilledApplication;
-let ofCatalog: DrilledApplication;
+let application: DrillApplication;
+let catalogApplication: DrillApplication;
 
 beforeAll(async () => {
-  const assembly = await assemblyOf(config);
+  const assembly = await getCloudAssembly(config);
   world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never', maxWorkers: 20 });
-  await makeFirstChecks(world);
+  await runFirstChecks(world);
   clients = startClients(world, scene, () => 0.5);
-  application = new DrilledApplication(world, 'sessions');
-  ofCatalog = new DrilledApplication(world, 'catalog');
+  application = new DrillApplication(world, 'sessions');
+  catalogApplication = new DrillApplication(world, 'catalog');
   await eventually(() => application.follows({ from: east }));
 });
 afterAll(async () => {
-  await Promise.all([clients.stop(), application.stop(), ofCatalog.stop()]);
+  await Promise.all([clients.stop(), application.stop(), catalogApplication.stop()]);
   await world.stop();
 });
 
 test('after a restore, the application resumes writing and has only lost what it wrote after the backup', async () => {
-  const data = { keys: 100, madeAt: Date.now() };
-  const stage = { world, cache: 'catalog', home: east, standby: west, data, say: () => {}, application: ofCatalog };
+  const data = { keys: 100, createdAt: Date.now() };
+  const stage = {
+    world,
+    cache: 'catalog',
+    home: east,
+    standby: west,
+    data,
+    say: () => {},
+    application: catalogApplication,
+  };
   await awaitApplication(stage);
-  await withPublished(world, { cache: 'catalog', region: east }, (client) => fill(client, data));
+  await withPublishedClient(world, { cache: 'catalog', region: east }, (client) => fill(client, data));
   const backedUpAt = Date.now();
   await makeFirstBackups(world);
   // Both runs mostly wait, so they run concurrently.
   const [played] = await Promise.all([loseAndRestore(stage), failOver(world)]);
-  const { checks, application: figures } = await followRestore(stage, { played, backedUpAt });
+  const { checks, application: figures } = await awaitRestoreRollout(stage, { played, backedUpAt });
   expect(checks.filter(({ passed }) => !passed)).toEqual([]);
   expect(figures).toContainEqual(expect.objectContaining({ region: west, restarts: 1, outageMs: expect.any(Number) }));
 });
@@ -86,21 +94,21 @@ test('after a failover, the application resumes writing, and the drill counts th
     return published(world, east)?.primaryRegion === west;
   });
   const deadline = Date.now() + 120_000;
-  await application.untilTold({ from: west, isOver: () => Date.now() > deadline });
+  await application.waitForRolloutPages({ from: west, isOver: () => Date.now() > deadline });
   await Promise.all([clients.stop(), application.stop()]);
 
-  const { all, byDefault } = clients;
+  const { all, defaultClient: byDefault } = clients;
   const observation = await observe(world, scene, {
     clients: all,
-    byDefault,
+    defaultClient: byDefault,
     clientsStoppedAt: Date.now(),
     application,
   });
-  const ofApplication = judge(observation).slice(-5);
-  expect(ofApplication.filter(({ held }) => !held)).toEqual([]);
+  const applicationResults = runDrillChecks(observation).slice(-5);
+  expect(applicationResults.filter(({ held }) => !held)).toEqual([]);
   expect(observation.broken).toEqual([]);
   expect(observation.clients[0]?.writes.at(-1)).toMatchObject({ region: west });
-  const figures = observation.application && figuresOf(observation.application);
+  const figures = observation.application && summariseApplication(observation.application);
   expect(figures).toMatchObject([{ restarts: 1 }, { restarts: 1 }]);
   expect(figures?.find(({ region }) => region === east)?.lost).toBeGreaterThan(0);
 });
@@ -108,7 +116,7 @@ test('after a failover, the application resumes writing, and the drill counts th
 jest.spyOn(terminal, 'say').mockImplementation(() => {});
 
 const rehearse = (run: string, ending: (() => Promise<void>)[]) =>
-  rehearsalOf(config, { run, env: ['CACHE=cluster-id'], isDemo: false, json: true }).start(world, ending);
+  prepareRehearsal(config, { run, env: ['CACHE=cluster-id'], isDemo: false, json: true }).start(world, ending);
 
 test("the user's server responds at each Region's address with its variables, and stops with the sandbox", async () => {
   const others = descendants().map(({ pid }) => pid);
@@ -133,7 +141,7 @@ test("after the failover, the manual's entry point authenticates with only REDIS
   const words = [...entryPoint, process.execPath, '-e', server];
   const run = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
   const flags = { run, env: ['REDIS_URL=url'], 'no-peering': true, isDemo: false, json: true };
-  const addresses = await rehearsalOf(config, flags).start(world, ending);
+  const addresses = await prepareRehearsal(config, flags).start(world, ending);
   const answers = () => Promise.all([east, west].map(async (each) => (await fetch(addresses?.[each] ?? '')).text()));
   try {
     await eventually(async () => expect(await answers()).toEqual(['no path', 'PONG']));

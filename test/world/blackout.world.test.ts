@@ -2,17 +2,17 @@ import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwat
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Redis } from 'ioredis';
 import config from '../../failover.config.ts';
-import { fromNote } from '../../report/find-run.ts';
-import { reportOf } from '../../report/main.ts';
+import { runFromJournal } from '../../report/find-run.ts';
+import { buildReport } from '../../report/main.ts';
 import { readHistory } from '../../report/read-history.ts';
-import { judge } from '../../sandbox/drill/checks.ts';
+import { runDrillChecks } from '../../sandbox/drill/checks.ts';
 import type { SessionClient } from '../../sandbox/drill/clients/session-client.ts';
 import { type Clients, startClients } from '../../sandbox/drill/clients/start-clients.ts';
-import { milestonesOf } from '../../sandbox/drill/milestones.ts';
+import { findDrillMilestones } from '../../sandbox/drill/milestones.ts';
 import { observe, oldPrimaryLink } from '../../sandbox/drill/observe.ts';
-import { observedIn } from '../../sandbox/drill/observed.ts';
+import { buildDrillObservations } from '../../sandbox/drill/observed.ts';
 import { readRun } from '../../sandbox/drill/read-run.ts';
-import { sceneOf } from '../../sandbox/drill/scene.ts';
+import { selectDrillScene } from '../../sandbox/drill/scene.ts';
 import type { World } from '../../sandbox/world.ts';
 import { type Follower, followKeyIn } from '../clients/multi-db/in-world.ts';
 import { Programs } from '../clients/programs.ts';
@@ -23,21 +23,21 @@ import { east, failOver, look, published, reconcile, settledWorld, stop, watch, 
  * A Region outage on real servers. The programs in docs/clients.md and the drill's clients write continuously, and the
  * drill's checks evaluate the result. The sandbox clock is advanced, because a real-time drill takes two minutes.
  */
-const scene = sceneOf(config);
+const scene = selectDrillScene(config);
 let world: World;
 let clients: Clients;
 let programs: Programs;
-let ofTheKey: Follower;
+let keyFollower: Follower;
 
 beforeAll(async () => {
   world = await settledWorld();
   clients = startClients(world, scene, () => 0.5);
   programs = Programs.in(world);
-  ofTheKey = await followKeyIn(world);
+  keyFollower = await followKeyIn(world);
 });
 afterAll(async () => {
   programs.stop();
-  ofTheKey.stop();
+  keyFollower.stop();
   await clients.stop();
   await stop(world);
   await world.stop();
@@ -48,10 +48,10 @@ afterAll(async () => {
  * Two of the drill's checks do not apply. The servers' clocks were not advanced with the sandbox clock, so TTLs cannot
  * be compared to the second. Also, `UpdateDns` fails while Route 53 is down.
  */
-const notHere = ['times-to-live-survive', 'functions-healthy'];
+const inapplicableChecks = ['times-to-live-survive', 'functions-healthy'];
 
 const record = () => world.dns.resolver.resolve(scene.record, 'CNAME').answers;
-const milestones = () => milestonesOf(world.history.entries, scene);
+const milestones = () => findDrillMilestones(world.history.entries, scene);
 /** Whether a drill client is now writing to a different host than at the start. */
 const hasMoved = ({ acknowledged }: SessionClient) => acknowledged[0]?.host !== acknowledged.at(-1)?.host;
 /**
@@ -60,7 +60,7 @@ const hasMoved = ({ acknowledged }: SessionClient) => acknowledged[0]?.host !== 
  */
 const accepted = (since: number) => [
   ...programs.accepted(since),
-  ofTheKey.writer.acknowledged(since).map(({ key }) => key),
+  keyFollower.writer.acknowledged(since).map(({ key }) => key),
 ];
 /** Waits until each program has written more than `times` keys since `since`. */
 const programsWrite = (since: number, times: number) =>
@@ -122,7 +122,7 @@ test('when the old Region recovers, it replicates from the new primary, no later
   await eventually(async () => milestones().demoted !== undefined && (await oldPrimaryLink(world, scene)) === 'up');
   await eventually(async () => {
     await reconcile(world, west);
-    return milestones().toldFollowing !== undefined;
+    return milestones().rejoinNotified !== undefined;
   });
   await look(world, [east, west]);
   expect(published(world, east)).toEqual(published(world, west));
@@ -134,15 +134,21 @@ test('when the old Region recovers, it replicates from the new primary, no later
   await world.drained();
   const clientsStoppedAt = world.clock.now();
   await clients.stop();
-  const { all, byDefault } = clients;
-  const verdicts = judge(await observe(world, scene, { clients: all, byDefault, clientsStoppedAt }));
+  const { all, defaultClient: byDefault } = clients;
+  const verdicts = runDrillChecks(
+    await observe(world, scene, { clients: all, defaultClient: byDefault, clientsStoppedAt }),
+  );
   const broken = verdicts.flatMap(({ check, held, violations }) => (held ? [] : [{ check, violations }]));
-  expect(broken.filter(({ check }) => !notHere.includes(check))).toEqual([]);
+  expect(broken.filter(({ check }) => !inapplicableChecks.includes(check))).toEqual([]);
 });
 
 test('the report is read through the SDK, or from the journal once Step Functions no longer has the run', async () => {
-  const { all, byDefault } = clients;
-  const observation = await observe(world, scene, { clients: all, byDefault, clientsStoppedAt: world.clock.now() });
+  const { all, defaultClient: byDefault } = clients;
+  const observation = await observe(world, scene, {
+    clients: all,
+    defaultClient: byDefault,
+    clientsStoppedAt: world.clock.now(),
+  });
   const lag = {
     MetricName: 'GlobalDatastoreReplicationLag',
     Value: 0.4,
@@ -156,7 +162,10 @@ test('the report is read through the SDK, or from the journal once Step Function
   const source = await readRun(world, observation);
   if (!source) throw new Error('the alarm started a run');
   expect(source).toMatchObject({ unread: [] });
-  const { json } = reportOf({ ...source, observed: observedIn(observation, { verdicts: [], arranged: [] }) });
+  const { json } = buildReport({
+    ...source,
+    observed: buildDrillObservations(observation, { verdicts: [], arranged: [] }),
+  });
   const headline = `${west} took over from ${east}`;
   const led = { after: { about: expect.stringMatching(/^us-west-2, epoch \d+$/) } };
   const flag = { where: expect.stringContaining('flag') };
@@ -170,7 +179,7 @@ test('the report is read through the SDK, or from the journal once Step Function
     regions: scene.members,
   });
   const kept = runs.find(({ run }) => run === source.run.name);
-  expect(kept && reportOf({ ...source, run: fromNote(kept) }).json).toMatchObject({
+  expect(kept && buildReport({ ...source, run: runFromJournal(kept) }).json).toMatchObject({
     verdict: { headline },
     decision: json.decision,
   });

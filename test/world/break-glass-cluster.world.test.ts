@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect } from '@jest/globals';
 import { type Cluster, startCluster } from '../../bench/production/cluster.ts';
-import { functionsLogin } from '../../bench/production/servers.ts';
-import { playedConfig } from '../../sandbox/commands/played-config.ts';
+import { functionCredentials } from '../../bench/production/servers.ts';
+import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
 import { plannedDatastores } from '../../sandbox/world/datastores.ts';
 import { noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { published, watch, west } from '../support/world.ts';
@@ -12,7 +12,7 @@ let cluster: Cluster;
 let world: World;
 let shell: Shell;
 beforeAll(async () => {
-  const config = { ...(await playedConfig({ tls: true })), backups: {} };
+  const config = { ...(await loadSimulatedConfig({ tls: true })), backups: {} };
   const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   cluster = await startCluster(members, 1);
   world = await startWorld({ config, redis: cluster.redis, delays: noWorldDelays, schedules: 'never' });
@@ -30,7 +30,7 @@ const primary = () => cluster.nodesIn(west)[0]?.control;
 /** Pastes the block with these settings, as a user that has the access string from docs/deploy.md. */
 const breakGlass = (settings: Readonly<Record<string, string>>): Promise<string> =>
   shell.paste(
-    `export REDISCLI_AUTH=${functionsLogin.password}\n${blockOf('Break glass', { user: functionsLogin.username, dated: 'no', ...settings })}`,
+    `export REDISCLI_AUTH=${functionCredentials.password}\n${blockOf('Break glass', { user: functionCredentials.username, dated: 'no', ...settings })}`,
   );
 
 /** The tests run sequentially in the same sandbox, so the counter increases. */

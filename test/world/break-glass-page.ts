@@ -55,7 +55,7 @@ interface Cache {
 
 export const shellAt = async (world: World, cache: Cache = { ip: '127.0.2.1' }): Promise<Shell> => {
   const tools = mkdtempSync(path.join(tmpdir(), 'break-glass-'));
-  putNamesInReach(tools, cache);
+  wrapRedisClients(tools, cache);
   warm ??= warmAws();
   const aws = await warm;
   if (aws) writeTool(tools, 'aws', aws);
@@ -67,7 +67,7 @@ export const shellAt = async (world: World, cache: Cache = { ip: '127.0.2.1' }):
 };
 
 /** Replaces only the operator's network: each client resolves endpoint names to the sandbox's addresses. */
-const putNamesInReach = (tools: string, { ip, ca = '' }: Cache): void => {
+const wrapRedisClients = (tools: string, { ip, ca = '' }: Cache): void => {
   const address = `case "$2" in *.usw2.*) at=${ip} ;; *) exit 9 ;; esac`;
   writeFileSync(path.join(tools, 'ca.pem'), ca);
   for (const client of clients) {
@@ -127,13 +127,13 @@ const runScript = async (script: string, env: NodeJS.ProcessEnv): Promise<string
   const interrupt = (): boolean => child.pid !== undefined && process.kill(-child.pid, 'SIGTERM');
   // The page's commands wait for minutes.
   const deadline = setTimeout(interrupt, 50_000);
-  let said = '';
+  let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk) => {
-      said += chunk;
+      output += chunk;
     });
   const status = await new Promise((resolve, reject) => child.once('error', reject).once('close', resolve));
   clearTimeout(deadline);
-  if (status !== 0) throw new Error(`the page's commands exited with ${status}:\n${said}`);
-  return said;
+  if (status !== 0) throw new Error(`the page's commands exited with ${status}:\n${output}`);
+  return output;
 };

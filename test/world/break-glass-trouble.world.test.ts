@@ -40,7 +40,7 @@ const withThird = (): Config => {
 const breakGlass = (settings: Settings = {}): string => blockOf('Break glass', { zone: '', ...settings });
 const separate = (settings: Settings = {}): string => blockOf('Last resort: separate', settings);
 const switchUnder = (root: string): string | undefined => world.ssm.value(west, `/${root}/sessions/switch`);
-const westTakesWrites = () => eventually(async () => world.elasticache.writer(group)?.region === west);
+const westAcceptsWrites = () => eventually(async () => world.elasticache.writer(group)?.region === west);
 
 const expectStop = async (pasted: Promise<string>, why: RegExp): Promise<void> => {
   await expect(pasted).rejects.toThrow(why);
@@ -81,7 +81,7 @@ withTools('a second paste publishes what the first promoted, and Reconcile does 
   world.elasticache.delays.promotionWritable = hourMs / 2;
   await expectStop(shell.paste(breakGlass({ patience: '0' })), /accepted=yes.*READONLY.*not ready/s);
   world.advance(hourMs / 2);
-  await westTakesWrites();
+  await westAcceptsWrites();
   await shell.paste(breakGlass({ accepted: 'yes' }));
   expect(seen.promotions()).toEqual([west]);
   expect(await shell.paste(breakGlass())).toContain('Published');
@@ -104,7 +104,7 @@ withTools('without test writes, the block does not need a client and waits for t
 withTools('one of three members is published only once the API reports its role', async () => {
   await loseEast(withThird());
   await expectStop(shell.paste(breakGlass({ patience: '0' })), /not ready/);
-  await westTakesWrites();
+  await westAcceptsWrites();
   await expectStop(shell.paste(breakGlass({ accepted: 'yes', patience: '0' })), /OK\n.*modifying 3\nStopped/);
   world.advance(hourMs);
   expect(await shell.paste(breakGlass({ accepted: 'yes' }))).toMatch(/PRIMARY.*\nPublished/);
@@ -129,7 +129,7 @@ withTools('a replaced primary that still accepts writes is not published', async
   world.heal(east);
   delays.promotionVisible = 0;
   await promote(west, 'sessions-usw2');
-  await westTakesWrites();
+  await westAcceptsWrites();
   Object.assign(delays, { resync: hourMs, promotionSettled: hourMs });
   await promote(east, 'sessions-use1');
   await expect(shell.paste(separate())).rejects.toThrow('sessions-usw2 accepts writes');
@@ -141,7 +141,7 @@ withTools('a cluster that accepts writes while it is leaving is not published as
   world.elasticache.behaviour.disassociateWhileModifying = 'allowed';
   world.elasticache.delays.disassociate = hourMs;
   await expectStop(shell.paste(breakGlass({ verify: 'no', patience: '0' })), /not ready/);
-  await westTakesWrites();
+  await westAcceptsWrites();
   await expectStop(shell.paste(separate({ verify: 'no', patience: '0' })), /has not left/);
   await expectStop(shell.paste(breakGlass({ accepted: 'yes', patience: '0' })), /OK\n.*disassociating.*\nStopped/);
 });

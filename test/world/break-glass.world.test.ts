@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect } from '@jest/globals';
-import { epochOfMove } from '../../functions/shared/epoch.ts';
+import { cutoverEpoch } from '../../functions/shared/epoch.ts';
 import type { World } from '../../sandbox/world.ts';
 import { east, look, published, reconcile, refIn, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
@@ -33,9 +33,9 @@ const loseEverything = async () => {
 };
 
 /** Redeploys the stacks. `Reconcile` then adopts what the operator published, under its own epoch. */
-const putBack = async () => {
+const redeploy = async () => {
   const byHand = published(world, west);
-  await world.orchestrator.putBack();
+  await world.orchestrator.redeploy();
   await shell.paste(`aws ssm delete-parameter --region ${west} --name /failover/sessions/switch`);
   expect(await reconcile(world, west)).toBe('adopt');
   const ours = published(world, west);
@@ -72,7 +72,7 @@ withTools(
     const seen = watch(world);
     const flags = `failover-flags-${world.account}-${west}`;
     const block = blockOf('Break glass', { announce: 'yes', plain: 'yes', flags });
-    const counterNow = () => epochOfMove(undefined, { region: west, unread: [], at: Date.now() }).counter;
+    const counterNow = () => cutoverEpoch(undefined, { region: west, unread: [], at: Date.now() }).counter;
     const before = counterNow();
     expect(await shell.paste(block)).toMatch(/^Test writes: OK$.*^Published/ms);
     expect(seen.promotions()).toEqual([west]);
@@ -87,7 +87,7 @@ withTools(
     expect(world.ssm.value(west, '/failover/sessions/url')).toBe(`redis://${byHand?.primary}:${byHand?.port}`);
     expect(record()).toMatchObject([{ data: byHand?.primary }]);
     expect(record('sessions-ha.example.internal')).toMatchObject([{ data: byHand?.primary }]);
-    await putBack();
+    await redeploy();
   },
 );
 
@@ -117,7 +117,7 @@ withTools('if a promotion hangs, the runbook commands separate, publish, and reb
   expect(members('ldgnf-sessions')).toEqual(['sessions-use1 PRIMARY']);
   expect(published(world, west)).toMatchObject({ byHand: true, separated: true });
   expect(await announced()).toBe(`${published(world, west)?.epoch.counter} ${west}`);
-  expect(await putBack()).toMatchObject({ separated: true });
+  expect(await redeploy()).toMatchObject({ separated: true });
 
   const { GlobalReplicationGroup } = JSON.parse(await shell.paste(blockOf('Rebuild after a separation')));
   expect(members(GlobalReplicationGroup.GlobalReplicationGroupId)).toEqual(['sessions-usw2 PRIMARY']);

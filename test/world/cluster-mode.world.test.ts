@@ -6,12 +6,12 @@ import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
-import { recordOf } from '../../sandbox/checkers/record-of-world.ts';
+import { buildRunRecord } from '../../sandbox/checkers/run-record.ts';
 import { checkAll, describeViolation } from '../../sandbox/checkers.ts';
 import { actions } from '../../sandbox/commands/actions.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { makeFirstChecks, watchCachesFirst } from '../../sandbox/world/first-checks.ts';
-import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { runFirstChecks, watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { east, look, run, west } from '../support/world.ts';
 
 /** The deployed functions on real clusters, with TLS and IAM authentication. */
@@ -27,15 +27,20 @@ const config = defineConfig({
 let world: World;
 const clients: Cluster[] = [];
 beforeAll(async () => {
-  world = await startWorld({ config, assembly: await assemblyOf(config), delays: noWorldDelays, schedules: 'never' });
-  await makeFirstChecks(world);
+  world = await startWorld({
+    config,
+    assembly: await getCloudAssembly(config),
+    delays: noWorldDelays,
+    schedules: 'never',
+  });
+  await runFirstChecks(world);
   await watchCachesFirst(world);
 });
 afterEach(() => {
   for (const client of clients.splice(0)) client.disconnect();
 });
 afterAll(async () => {
-  const violations = checkAll(recordOf(world, { alarmsAsked: true })).map(describeViolation);
+  const violations = checkAll(buildRunRecord(world, { alarmsOnDemand: true })).map(describeViolation);
   await world.stop();
   expect(violations).toEqual([]);
 });
@@ -50,7 +55,7 @@ const clientOf = (name: string, region: string) => {
 };
 
 /** Writes new keys until a write is rejected, and returns the accepted keys. */
-const writeUntilRefused = async (client: Cluster) => {
+const writeUntilRejected = async (client: Cluster) => {
   const accepted: string[] = [];
   for (;;) {
     const key = `order:${accepted.length}`;
@@ -63,7 +68,7 @@ const writeUntilRefused = async (client: Cluster) => {
 test('a switchover is lossless, and only a new client follows', async () => {
   const old = clientOf('sessions', east);
   await old.ping();
-  const writing = writeUntilRefused(old);
+  const writing = writeUntilRejected(old);
   await look(world, [east, west]);
 
   const { output, cause } = await run(world, west, { datastore: 'sessions', mode: 'switchover' });
@@ -103,15 +108,15 @@ test("a restore alongside the active cluster has every shard's values and TTLs",
 
 test("the sandbox's commands write to the active cluster, kill it and revive it", async () => {
   const write = () => actions.write(world, ['catalog']);
-  const tookIt = ['parameter', 'record'].map((way) =>
+  const acceptedWrite = ['parameter', 'record'].map((way) =>
     expect.stringContaining(`catalog-use1-b in us-east-1 accepted the write: writes:${way} is 1`),
   );
-  expect(await write()).toEqual(tookIt);
+  expect(await write()).toEqual(acceptedWrite);
   expect(actions.addresses(world).join('\n')).toMatch(
     /catalog in cluster mode, .*127\.0\.1\.51 clustercfg\.catalog-use1-b\./s,
   );
   await actions.kill(world, ['catalog']);
   expect((await write())[0]).toContain('FAILED: no response');
   await actions.revive(world, ['catalog']);
-  expect(await write()).toEqual(tookIt);
+  expect(await write()).toEqual(acceptedWrite);
 });

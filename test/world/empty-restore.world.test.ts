@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
-import { type ConfigFlags, playedConfig } from '../../sandbox/commands/played-config.ts';
-import { withPublished } from '../../sandbox/drill/restore/published.ts';
+import { type ConfigFlags, loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
+import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
-import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
 
@@ -21,7 +21,7 @@ const kinds: Readonly<Record<string, ConfigFlags>> = {
   serverless: { cacheKind: 'serverless', tls: true },
 };
 const cacheOf = async ([name, flags]: readonly [string, ConfigFlags]) => {
-  const cache = Object((await playedConfig(flags)).backups?.catalog);
+  const cache = Object((await loadSimulatedConfig(flags)).backups?.catalog);
   const { spare: _, ...place } = cache.restore[west];
   const restore = { [west]: place, [east]: { ...place, spare: `${name}-use1-b` } };
   const replicationGroups = { [east]: `${name}-use1`, [west]: `${name}-usw2` };
@@ -33,11 +33,11 @@ const jobs = Array.from({ length: 200 }, (_, index) => `job:${index}`);
 
 let world: World;
 beforeAll(async () => {
-  const assembly = await assemblyOf(config);
+  const assembly = await getCloudAssembly(config);
   world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never', maxWorkers: 30 });
   await watchCachesFirst(world);
   for (const cache of Object.keys(kinds))
-    await withPublished(world, { cache, region: east }, (client) =>
+    await withPublishedClient(world, { cache, region: east }, (client) =>
       Promise.all(jobs.map((key) => client.set(key, key))),
     );
   await makeFirstBackups(world);
@@ -50,7 +50,7 @@ const restore = async (region: string, request: object) => {
 };
 
 const jobsIn = (cache: string, region: string): Promise<unknown[]> =>
-  withPublished(world, { cache, region }, async (client) =>
+  withPublishedClient(world, { cache, region }, async (client) =>
     (await Promise.all(jobs.map((key) => client.get(key)))).filter(Boolean),
   );
 
@@ -65,7 +65,8 @@ const emptyAndRestore = async (cache: string) => {
   const isManifest = new RegExp(`^${cache}-\\d+\\.json$`);
   await eventually(() =>
     copies().some(
-      (each) => isManifest.test(String(each?.key)) && JSON.stringify(each).includes(namesIn(config).copyBucket(east)),
+      (each) =>
+        isManifest.test(String(each?.key)) && JSON.stringify(each).includes(deploymentNames(config).copyBucket(east)),
     ),
   );
   const clusterId = `${cache}-use1-b`;

@@ -4,7 +4,7 @@ import { defineConfig } from '../../functions/contract/define-config.ts';
 import { hourMs } from '../../functions/shared/time.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
-import { assemblyOf, startWorld, type World } from '../../sandbox/world.ts';
+import { getCloudAssembly, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
 
@@ -20,7 +20,7 @@ const regionsThatStartedBackup = () =>
     .map(({ region }) => region);
 
 test('the first backup does not wait for a scheduled one, and the schedules fire one period later', async () => {
-  world = await startWorld({ config, assembly: await assemblyOf(config), makesFirstBackups: true });
+  world = await startWorld({ config, assembly: await getCloudAssembly(config), makesFirstBackups: true });
   await watchCachesFirst(world);
   await makeFirstBackups(world);
   expect(regionsThatStartedBackup()).toEqual([]);

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { recordOf } from '../../sandbox/checkers/record-of-world.ts';
+import { buildRunRecord } from '../../sandbox/checkers/run-record.ts';
 import { checkers } from '../../sandbox/checkers.ts';
-import { playedConfig } from '../../sandbox/commands/played-config.ts';
-import { DrilledApplication } from '../../sandbox/drill/application/drilled-application.ts';
-import { awaitApplication, followRestore } from '../../sandbox/drill/restore/application.ts';
+import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
+import { DrillApplication } from '../../sandbox/drill/application/drill-application.ts';
+import { awaitApplication, awaitRestoreRollout } from '../../sandbox/drill/restore/application.ts';
 import { fill } from '../../sandbox/drill/restore/dataset.ts';
-import { withPublished } from '../../sandbox/drill/restore/published.ts';
+import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { loseAndRestore } from '../../sandbox/drill/restore/run.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { pageOf } from '../docs/markdown.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
@@ -17,7 +17,7 @@ import { blockOf, shellAt, withTools } from './break-glass-page.ts';
 
 /** A serverless cache with a user group and a standalone node, on real servers. Both share one Region outage. */
 const cacheOf = async (name: string, cacheKind: 'serverless' | 'node') => ({
-  ...Object((await playedConfig({ cacheKind, tls: cacheKind === 'serverless' })).backups?.catalog),
+  ...Object((await loadSimulatedConfig({ cacheKind, tls: cacheKind === 'serverless' })).backups?.catalog),
   replicationGroups: { [east]: `${name}-use1`, [west]: `${name}-usw2` },
   ecsServices: { [west]: [{ cluster: 'production', service: name }] },
   dns: 'none',
@@ -26,11 +26,11 @@ const backups = { carts: await cacheOf('carts', 'serverless'), pages: await cach
 const config = defineConfig({ account: '111122223333', regions: [east, west], datastores: {}, backups });
 
 let world: World;
-let applications: DrilledApplication[];
+let applications: DrillApplication[];
 beforeAll(async () => {
-  const [assembly, behaviour] = [await assemblyOf(config), { serverlessExport: 'several' } as const];
+  const [assembly, behaviour] = [await getCloudAssembly(config), { serverlessExport: 'several' } as const];
   world = await startWorld({ config, assembly, behaviour, delays: noWorldDelays, schedules: 'never', maxWorkers: 20 });
-  applications = Object.keys(backups).map((cache) => new DrilledApplication(world, cache));
+  applications = Object.keys(backups).map((cache) => new DrillApplication(world, cache));
 });
 afterAll(async () => {
   await Promise.all(applications.map((application) => application.stop()));
@@ -39,17 +39,18 @@ afterAll(async () => {
 
 test('both kinds are restored with the right values and TTLs, and an unmodified application picks up the new endpoint', async () => {
   // A tenth of these keys have already expired.
-  const data = { keys: 100, madeAt: Date.now() - 60_000 };
+  const data = { keys: 100, createdAt: Date.now() - 60_000 };
   const scenes = Object.keys(backups).map((cache, index) => ({
     ...{ world, cache, home: east, standby: west, data },
     ...{ say: () => {}, application: applications[index] },
   }));
   await Promise.all(scenes.map(awaitApplication));
-  for (const { cache } of scenes) await withPublished(world, { cache, region: east }, (client) => fill(client, data));
+  for (const { cache } of scenes)
+    await withPublishedClient(world, { cache, region: east }, (client) => fill(client, data));
   const backedUpAt = Date.now();
   await makeFirstBackups(world);
   const results = await Promise.all(
-    scenes.map(async (scene) => followRestore(scene, { played: await loseAndRestore(scene), backedUpAt })),
+    scenes.map(async (scene) => awaitRestoreRollout(scene, { played: await loseAndRestore(scene), backedUpAt })),
   );
   expect(results.flatMap(({ checks }) => checks.filter(({ passed }) => !passed))).toEqual([]);
   const restored = { right: 90, application: [{ region: west, restarts: 1 }] };
@@ -60,12 +61,12 @@ test('both kinds are restored with the right values and TTLs, and an unmodified 
     serverless: { CacheUsageLimits: { DataStorage: { Maximum: 10 } } },
   });
   expect(world.elasticache.cluster({ region: west, id: 'pages-usw2' })).toMatchObject({ nodesPerShard: 1 });
-  const record = recordOf(world);
+  const record = buildRunRecord(world);
   expect(checkers.filter(({ id }) => id.startsWith('N')).flatMap(({ check }) => check(record))).toEqual([]);
 });
 
 test('a real server that simulates a serverless cache responds to INFO as AWS does', async () => {
-  const answers = await withPublished(world, { cache: 'carts', region: west }, (client) =>
+  const answers = await withPublishedClient(world, { cache: 'carts', region: west }, (client) =>
     Promise.all([client.info('keyspace'), client.info()]),
   );
   expect(answers).toEqual(['', expect.stringMatching(/run_id:0\r\n.*port=6380.*cluster_enabled:1/s)]);
@@ -91,5 +92,7 @@ withTools('the runbook commands restore a serverless cache manually and publish 
   shell.close();
   const parameter = JSON.parse(world.ssm.value(west, '/failover/carts/endpoint') ?? '');
   expect(parameter).toMatchObject({ configuration: host, tls: true, byHand: true });
-  expect(await withPublished(world, { cache: 'carts', region: west }, (client) => client.exists('item:0'))).toBe(1);
+  expect(await withPublishedClient(world, { cache: 'carts', region: west }, (client) => client.exists('item:0'))).toBe(
+    1,
+  );
 });

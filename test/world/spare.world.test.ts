@@ -6,10 +6,10 @@ import { names } from '../../functions/contract/names.ts';
 import { actions } from '../../sandbox/commands/actions.ts';
 import type { Client } from '../../sandbox/drill/clients/redis-client.ts';
 import { compare, fill } from '../../sandbox/drill/restore/dataset.ts';
-import { withPublished } from '../../sandbox/drill/restore/published.ts';
+import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
-import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 
 /** Two clusters for one cache in a Region, on real servers with TLS and a user group. */
 const [home, cache] = ['us-east-1', 'catalog'];
@@ -23,12 +23,17 @@ const config = defineConfig({ account: demo.account, regions: demo.regions, data
 
 let world: World;
 beforeAll(async () => {
-  world = await startWorld({ config, assembly: await assemblyOf(config), delays: noWorldDelays, schedules: 'never' });
+  world = await startWorld({
+    config,
+    assembly: await getCloudAssembly(config),
+    delays: noWorldDelays,
+    schedules: 'never',
+  });
   await watchCachesFirst(world);
 });
 afterAll(() => world.stop());
 
-const asClient = <T>(work: (client: Client) => Promise<T>) => withPublished(world, { cache, region: home }, work);
+const asClient = <T>(work: (client: Client) => Promise<T>) => withPublishedClient(world, { cache, region: home }, work);
 
 const restore = async (request: object) => {
   const { output, cause } = await world.execution(
@@ -39,7 +44,7 @@ const restore = async (request: object) => {
 
 test('a rollback alongside the active cluster, and back again, preserves the values and TTLs', async () => {
   // A tenth of these keys have already expired.
-  const data = { keys: 200, madeAt: Date.now() - 60_000 };
+  const data = { keys: 200, createdAt: Date.now() - 60_000 };
   await asClient((client) => fill(client, data));
   await makeFirstBackups(world);
   const { backup } = await restore({ dryRun: true });

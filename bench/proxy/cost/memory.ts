@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 import { redisKeys } from '../../../functions/contract/names.ts';
 import { SandboxError } from '../../../sandbox/world/options.ts';
 import { run } from '../../clients/toolchain.ts';
-import { fullLogin } from '../../production/servers.ts';
+import { adminCredentials } from '../../production/servers.ts';
 import { printTable, type Row } from '../../table.ts';
 import type { Pair } from './pair.ts';
 
@@ -16,22 +16,22 @@ const moves = 200;
  */
 export const memory = async ({ east, west, proxy, version }: Pair): Promise<void> => {
   const rows: Row[] = [];
-  const note = async (when: string): Promise<void> => {
+  const recordMemory = async (when: string): Promise<void> => {
     const kibibytes = Number(await run(['ps', '-o', 'rss=', '-p', `${proxy.pid}`]));
     rows.push({ when, MB: ((kibibytes * 1024) / 1e6).toFixed(1) });
   };
   const openAll = (length: number): Promise<Socket[]> => Promise.all(Array.from({ length }, () => open(proxy.port)));
   (await open(proxy.port)).destroy();
-  await note('idle');
+  await recordMemory('idle');
   let sockets = await openAll(connections);
-  await note(`with ${connections} connections`);
+  await recordMemory(`with ${connections} connections`);
   for (let move = 1; move <= moves; move += 1) {
     const [{ control }, region] = move % 2 === 1 ? [west, 'us-west-2'] : [east, 'us-east-1'];
     if (sockets.some(({ closed }) => closed)) throw new SandboxError(`a connection closed before move ${move}`);
     const ended = sockets.map((socket) => new Promise((resolve) => socket.once('close', resolve)));
     await Promise.all([control.set(redisKeys.primary, `${move + 1} ${region}`), ...ended]);
     sockets = await openAll(move % 10 === 0 ? connections : connections / 10);
-    if (move === 10 || move % 50 === 0) await note(`the same, after ${move} moves`);
+    if (move === 10 || move % 50 === 0) await recordMemory(`the same, after ${move} moves`);
   }
   for (const socket of sockets) socket.destroy();
   printTable(`Memory usage of ${version}`, rows, [
@@ -42,7 +42,7 @@ export const memory = async ({ east, west, proxy, version }: Pair): Promise<void
 /** Resolves once the server has responded. */
 const open = async (port: number): Promise<Socket> => {
   const socket = connect(port, '127.0.0.1').on('error', () => {});
-  socket.write(`AUTH ${fullLogin.username} ${fullLogin.password}\r\n`);
+  socket.write(`AUTH ${adminCredentials.username} ${adminCredentials.password}\r\n`);
   const [reply] = await Promise.race([once(socket, 'data'), once(socket, 'end')]);
   if (!reply) throw new SandboxError('the proxy closed a new connection');
   return socket;

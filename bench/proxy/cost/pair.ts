@@ -5,7 +5,7 @@ import { startDns } from '../../../sandbox/dns.ts';
 import { haproxyVersion, type RunningProxy, startProxy } from '../../../sandbox/proxy.ts';
 import { freePort } from '../../../sandbox/world/datastores.ts';
 import { Cleanup } from '../../../sandbox/world/options.ts';
-import { fullLogin, type Server, Servers } from '../../production/servers.ts';
+import { adminCredentials, type Server, Servers } from '../../production/servers.ts';
 
 /** Two masters that terminate TLS themselves, behind a proxy. Both keys point to `east`. */
 export interface Pair {
@@ -23,7 +23,7 @@ export interface Pair {
 const hostOf = (region: string): string => `${region}.bench.cache.amazonaws.com`;
 
 /** Runs a measurement on a new pair and cleans up afterwards. */
-export const onPair = async (measure: (pair: Pair) => Promise<void>): Promise<void> => {
+export const withPair = async (measure: (pair: Pair) => Promise<void>): Promise<void> => {
   const cleanup = new Cleanup();
   try {
     await measure(await startPair(cleanup));
@@ -50,8 +50,8 @@ const startPair = async (cleanup: Cleanup): Promise<Pair> => {
   const plan: ProxyPlan = { datastore: 'sessions', members, tls: true, ca, nameserver: `${dns.host}:${dns.port}` };
   const startAnother: Pair['startAnother'] = async (env) => {
     const started = await startProxy(plan, {
-      CACHE_USER: fullLogin.username,
-      CACHE_PASSWORD: fullLogin.password,
+      CACHE_USER: adminCredentials.username,
+      CACHE_PASSWORD: adminCredentials.password,
       ...env,
     });
     cleanup.add(started.stop);

@@ -3,7 +3,7 @@ import { configFile } from '../../../cli/proxy/plan.ts';
 import { startHaproxy } from '../../../sandbox/proxy.ts';
 import { findProgram } from '../../../sandbox/redis/server.ts';
 import { run } from '../../clients/toolchain.ts';
-import { fullLogin } from '../../production/servers.ts';
+import { adminCredentials } from '../../production/servers.ts';
 import { median, printTable, type Row } from '../../table.ts';
 import type { Pair } from './pair.ts';
 
@@ -14,8 +14,8 @@ const loads: Readonly<Record<string, string>> = {
   '50 clients, pipelines of 16': '-c 50 -P 16 -n 600000',
 };
 
-const ways = ['direct', 'unsteered', 'proxy', 'socket'] as const;
-type Way = (typeof ways)[number];
+const routes = ['direct', 'unsteered', 'proxy', 'socket'] as const;
+type Route = (typeof routes)[number];
 
 /** Compares the proxy with a direct TLS connection and with an HAProxy that only forwards traffic. */
 export const throughput = async (pair: Pair): Promise<void> => {
@@ -28,7 +28,7 @@ export const throughput = async (pair: Pair): Promise<void> => {
   cleanup.add(unsteered.stop);
   const socket = path.join(path.dirname(caFile), 'proxy.sock');
   await pair.startAnother({ PROXY_LISTEN: socket });
-  const targets: Readonly<Record<Way, readonly string[]>> = {
+  const targets: Readonly<Record<Route, readonly string[]>> = {
     direct: ['-p', `${east.port}`, '--tls', '--cacert', caFile],
     unsteered: ['-p', `${unsteered.port}`],
     proxy: ['-p', `${proxy.port}`],
@@ -36,21 +36,21 @@ export const throughput = async (pair: Pair): Promise<void> => {
   };
   const rows: Row[] = [];
   for (const [load, flags] of Object.entries(loads)) {
-    const common = `-h 127.0.0.1 --user ${fullLogin.username} -a ${fullLogin.password} -t set -d 100 --csv ${flags}`;
-    const rateOf = async (way: Way): Promise<number> =>
-      Number(/^"SET","([\d.]+)"/m.exec(await run([tool, ...targets[way], ...common.split(' ')]))?.[1]);
-    rows.push({ load, ...(await compare(rateOf)) });
+    const common = `-h 127.0.0.1 --user ${adminCredentials.username} -a ${adminCredentials.password} -t set -d 100 --csv ${flags}`;
+    const measureRate = async (route: Route): Promise<number> =>
+      Number(/^"SET","([\d.]+)"/m.exec(await run([tool, ...targets[route], ...common.split(' ')]))?.[1]);
+    rows.push({ load, ...(await compare(measureRate)) });
   }
   printTable(`Throughput of ${version}`, rows, [
     `SET of 100 bytes. Medians of ${rounds} rounds; each ratio compares runs from the same round. Client, proxy and server share\nthis machine's cores, with no network between them.`,
   ]);
 };
 
-const compare = async (rateOf: (way: Way) => Promise<number>): Promise<Row> => {
-  const rates: Record<Way, number>[] = [];
+const compare = async (measureRate: (route: Route) => Promise<number>): Promise<Row> => {
+  const rates: Record<Route, number>[] = [];
   for (let round = 0; round < rounds; round += 1) {
     const rate = { direct: 0, unsteered: 0, proxy: 0, socket: 0 };
-    for (const way of round % 2 === 0 ? ways : ways.toReversed()) rate[way] = await rateOf(way);
+    for (const route of round % 2 === 0 ? routes : routes.toReversed()) rate[route] = await measureRate(route);
     rates.push(rate);
   }
   return {

@@ -1,15 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { Redis } from 'ioredis';
-import { fullLogin } from '../../production/servers.ts';
-import type { Call, Connection, Role, Way } from './history.ts';
+import { adminCredentials } from '../../production/servers.ts';
+import type { Call, Connection, ConnectionMode, Role } from './history.ts';
 
 /** The set that stores all writes, and the subscribers' channel. A blocker waits on a list named after itself. */
 export const [writesKey, channel] = ['writes', 'news'];
 
 export interface ClientSpec {
   readonly role: Role;
-  readonly way: Way;
+  readonly way: ConnectionMode;
   /** The delay between commands and before reconnecting. @default 50 */
   readonly pauseMs?: number;
 }
@@ -20,13 +20,13 @@ export interface Route {
   readonly tls?: ConnectionOptions | undefined;
 }
 
-interface Surroundings {
+interface ClientContext {
   readonly route: () => Route;
   readonly notes: { readonly connections: Connection[]; readonly calls: Call[] };
 }
 
 /** No timeouts or retries, so that only the remote side closes a connection. */
-const patient = { connectTimeout: 0, retryStrategy: null, enableReadyCheck: false, disableClientInfo: true };
+const noTimeouts = { connectTimeout: 0, retryStrategy: null, enableReadyCheck: false, disableClientInfo: true };
 
 let [clientCount, writeCount] = [0, 0];
 
@@ -34,16 +34,16 @@ let [clientCount, writeCount] = [0, 0];
 export class Client {
   readonly name: string;
   readonly role: Role;
-  readonly way: Way;
+  readonly way: ConnectionMode;
   /** The last successful response. */
   lastSuccess: Call | undefined;
   readonly #pauseMs: number;
-  readonly #notes: Surroundings['notes'];
+  readonly #notes: ClientContext['notes'];
   #redis: Redis | undefined;
   #connection: Connection | undefined;
   #isStopped = false;
 
-  constructor({ role, way, pauseMs = 50 }: ClientSpec, { route, notes }: Surroundings) {
+  constructor({ role, way, pauseMs = 50 }: ClientSpec, { route, notes }: ClientContext) {
     clientCount += 1;
     this.name = `${role}-${clientCount}`;
     this.role = role;
@@ -74,7 +74,7 @@ export class Client {
   async #run(route: () => Route): Promise<void> {
     while (!this.#isStopped) {
       const connection: Connection = { client: this.name, role: this.role, way: this.way, openedAt: Date.now() };
-      const redis = new Redis({ ...route(), ...fullLogin, ...patient }).on('error', () => {});
+      const redis = new Redis({ ...route(), ...adminCredentials, ...noTimeouts }).on('error', () => {});
       [this.#redis, this.#connection] = [redis, connection];
       this.#notes.connections.push(connection);
       // A command fails when its connection closes, and the close is recorded below.

@@ -6,15 +6,15 @@ import type { Node, Stage } from './stage.ts';
  * A fault that has ended. `aftermath` simulates its remaining effects, during which clients should already be working
  * again.
  */
-export interface Played extends Fault {
+export interface InjectedFault extends Fault {
   readonly aftermath?: () => Promise<void>;
 }
 
 /** How long a replaced primary remains a writable master. This is longer than the judge's grace period. */
-const UNTOLD_MS = 6000;
+const STALE_PRIMARY_MS = 6000;
 
 /** A stopped process looks like a server running a slow command: its host still accepts connections and data. */
-export const stall = async (stage: Stage, { node, ms }: { node: Node; ms: number }): Promise<Played> => {
+export const stall = async (stage: Stage, { node, ms }: { node: Node; ms: number }): Promise<InjectedFault> => {
   const from = Date.now();
   node.signal('SIGSTOP');
   await wait(ms);
@@ -27,7 +27,7 @@ export const stall = async (stage: Stage, { node, ms }: { node: Node; ms: number
 export const switchOver = async (
   stage: Stage,
   { heir, unannouncedMs }: { heir: Node; unannouncedMs: number },
-): Promise<Played> => {
+): Promise<InjectedFault> => {
   const from = Date.now();
   const demoted = await swapRoles(stage, heir);
   await wait(unannouncedMs);
@@ -46,7 +46,7 @@ interface Loss {
 }
 
 /** Takes down the primary and promotes another Region. The old primary recovers without being demoted. */
-export const failOver = async (stage: Stage, { heir, lostMs, unannouncedMs, awayMs }: Loss): Promise<Played> => {
+export const failOver = async (stage: Stage, { heir, lostMs, unannouncedMs, awayMs }: Loss): Promise<InjectedFault> => {
   const from = Date.now();
   const old = stage.primary;
   old.signal('SIGSTOP');
@@ -57,7 +57,7 @@ export const failOver = async (stage: Stage, { heir, lostMs, unannouncedMs, away
   const aftermath = async (): Promise<void> => {
     await wait(awayMs);
     old.signal('SIGCONT');
-    await wait(UNTOLD_MS);
+    await wait(STALE_PRIMARY_MS);
   };
   const silent = { node: old.ip, from, to };
   return { from, to, silent, promotedAt, replaced: { ...silent, from: to }, aftermath };
@@ -72,22 +72,29 @@ interface Replacement {
 }
 
 /** A failover within a Region: the Region's DNS name moves to its other node. The key does not change. */
-export const replaceNode = async (stage: Stage, { old, staysMaster, staleMs }: Replacement): Promise<Played> => {
+export const replaceNode = async (stage: Stage, { old, staysMaster, staleMs }: Replacement): Promise<InjectedFault> => {
   const from = Date.now();
   const [heir, isPrimary] = [stage.twinOf(old), old === stage.primary];
   const demoted = isPrimary && !staysMaster ? await swapRoles(stage, heir) : undefined;
   if (isPrimary && staysMaster) await stage.promote(heir);
   const namedAt = Date.now();
   stage.name(heir);
-  const stale = staleMs > 0 ? await answerStale(stage, { old, staleMs }) : undefined;
+  const stale = staleMs > 0 ? await serveStaleDns(stage, { old, staleMs }) : undefined;
   const to = Date.now();
   if (!isPrimary) return { from, to };
   const replaced = { node: old.ip, from: demoted?.from ?? namedAt, to };
-  if (demoted) return { from, to, replaced, demoted, isOfAddress: true };
-  return { from, to, replaced, isOfAddress: true, ...(stale && { misled: stale }), aftermath: () => wait(UNTOLD_MS) };
+  if (demoted) return { from, to, replaced, demoted, isAddressChange: true };
+  return {
+    from,
+    to,
+    replaced,
+    isAddressChange: true,
+    ...(stale && { misled: stale }),
+    aftermath: () => wait(STALE_PRIMARY_MS),
+  };
 };
 
-const answerStale = async (stage: Stage, { old, staleMs }: Omit<Replacement, 'staysMaster'>): Promise<NodeSpan> => {
+const serveStaleDns = async (stage: Stage, { old, staleMs }: Omit<Replacement, 'staysMaster'>): Promise<NodeSpan> => {
   await wait(2500);
   const from = Date.now();
   stage.name(old);
@@ -100,8 +107,8 @@ const answerStale = async (stage: Stage, { old, staleMs }: Omit<Replacement, 'st
 const swapRoles = async (stage: Stage, heir: Node): Promise<NodeSpan> => {
   const old = stage.primary;
   await old.control.call('CLIENT', 'PAUSE', 60_000, 'WRITE');
-  const offset = await offsetOf(old);
-  while ((await offsetOf(heir)) < offset) await wait(10);
+  const offset = await readOffset(old);
+  while ((await readOffset(heir)) < offset) await wait(10);
   await stage.promote(heir);
   const from = Date.now();
   await old.control.replicaof(heir.ip, heir.port);
@@ -109,7 +116,7 @@ const swapRoles = async (stage: Stage, heir: Node): Promise<NodeSpan> => {
   return since(from, old);
 };
 
-const offsetOf = async ({ control }: Node): Promise<number> =>
+const readOffset = async ({ control }: Node): Promise<number> =>
   Number(/master_repl_offset:(\d+)/.exec(await control.info('replication'))?.[1]);
 
 const since = (from: number, { ip }: Node): NodeSpan => ({ node: ip, from, to: Date.now() });

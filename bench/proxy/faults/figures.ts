@@ -2,10 +2,10 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { SandboxError } from '../../../sandbox/world/options.ts';
 import { largest, median, printTable, type Row } from '../../table.ts';
 import type { Client, ClientSpec } from './client.ts';
+import { formatSecondsFromMs, untilWorking } from './episodes.ts';
 import { failOver, stall } from './faults.ts';
-import type { Role, Way } from './history.ts';
-import { onStage, type Stage, within } from './stage.ts';
-import { secondsOf, untilWorking } from './story.ts';
+import type { ConnectionMode, Role } from './history.ts';
+import { type Stage, withFaultStage, within } from './stage.ts';
 
 interface Table {
   readonly title: string;
@@ -13,10 +13,10 @@ interface Table {
   readonly note: string;
 }
 
-const ways: readonly Way[] = ['proxy', 'direct'];
+const ways: readonly ConnectionMode[] = ['proxy', 'direct'];
 
 /** Resolves once the primary has responded to every client. */
-const admitWorking = async (stage: Stage, spec: ClientSpec, count = 1): Promise<readonly Client[]> => {
+const startWorkingClients = async (stage: Stage, spec: ClientSpec, count = 1): Promise<readonly Client[]> => {
   const clients = stage.admit(spec, count);
   if (await untilWorking(stage, { clients, since: 0 })) return clients;
   throw new SandboxError(
@@ -25,13 +25,13 @@ const admitWorking = async (stage: Stage, spec: ClientSpec, count = 1): Promise<
 };
 
 const busy = (): Promise<Table> =>
-  onStage({}, async (stage) => {
+  withFaultStage({}, async (stage) => {
     const kinds: Readonly<Record<string, Role>> = { idle: 'visitor', subscribed: 'subscriber', writing: 'writer' };
     const groups = new Map<string, Client[]>();
     const add = (kind: string, clients: readonly Client[]) =>
       groups.set(kind, [...(groups.get(kind) ?? []), ...clients]);
     for (const [kind, role] of Object.entries(kinds))
-      for (const way of ways) add(kind, await admitWorking(stage, { role, way }, 10));
+      for (const way of ways) add(kind, await startWorkingClients(stage, { role, way }, 10));
     const stalled = stall(stage, { node: stage.primary, ms: 30_000 });
     for (let second = 0; second < 30; second += 3) {
       for (const way of ways) add('opened during the stall', stage.admit({ role: 'visitor', way }));
@@ -40,7 +40,7 @@ const busy = (): Promise<Table> =>
     await stalled;
     await wait(10_000);
     const ended = new Set(stage.connections.filter(({ endedAt }) => endedAt).map(({ client }) => client));
-    const share = (clients: readonly Client[], way: Way): string => {
+    const share = (clients: readonly Client[], way: ConnectionMode): string => {
       const all = clients.filter((client) => client.way === way);
       return `${all.filter(({ name, isAnswered }) => ended.has(name) || !isAnswered).length} of ${all.length}`;
     };
@@ -54,7 +54,7 @@ const busy = (): Promise<Table> =>
   });
 
 const files = (): Promise<Table> =>
-  onStage({ maxFiles: 1024 }, async (stage) => {
+  withFaultStage({ maxFiles: 1024 }, async (stage) => {
     const [old, heir] = [stage.primary, stage.standby()];
     for (let batch = 0; batch < 12; batch += 1) {
       const clients = stage.admit({ role: 'writer', way: 'proxy', pauseMs: 1000 }, 50);
@@ -87,19 +87,19 @@ const withAndWithout = (measure: (stage: Stage) => Promise<Row>): Promise<readon
   Promise.all(
     [false, true].map(async (staleReads) => ({
       PROXY_STALE_READS: String(staleReads),
-      ...(await onStage({ staleReads }, measure)),
+      ...(await withFaultStage({ staleReads }, measure)),
     })),
   );
 
 const outage = async (): Promise<Table> => ({
   title: 'A three-minute outage that ends with a failover',
   rows: await withAndWithout(async (stage) => {
-    const clients = await admitWorking(stage, { role: 'reader', way: 'proxy' });
+    const clients = await startWorkingClients(stage, { role: 'reader', way: 'proxy' });
     const { to } = await failOver(stage, { heir: stage.standby(), lostMs: 179_000, unannouncedMs: 1000, awayMs: 0 });
     await untilWorking(stage, { clients, since: to });
     const times = [...stage.calls.filter(({ error }) => !error).map(({ at }) => at), Date.now()];
     const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
-    return { 'longest time without a read': secondsOf(largest(gaps)) };
+    return { 'longest time without a read': formatSecondsFromMs(largest(gaps)) };
   }),
   note: 'The client reads every 50 ms and has no timeout. The key changes 1 s after the promotion.',
 });
@@ -109,7 +109,7 @@ const moveCount = 9;
 const moves = async (): Promise<Table> => ({
   title: 'Time from the key change until the application writes',
   rows: await withAndWithout(async (stage) => {
-    await admitWorking(stage, { role: 'writer', way: 'proxy' });
+    await startWorkingClients(stage, { role: 'writer', way: 'proxy' });
     const delays: number[] = [];
     for (let move = 0; move < moveCount; move += 1) {
       // Each key change happens at a different point in the health check interval.

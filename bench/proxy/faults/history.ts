@@ -2,18 +2,18 @@
 // address.
 
 /** A direct client is the control: it shows how the servers and the machine behave without a proxy. */
-export type Way = 'proxy' | 'direct';
+export type ConnectionMode = 'proxy' | 'direct';
 
 /** Visitors and callers write once per connection. A visitor then stays idle, while a caller reconnects. */
 export type Role = 'writer' | 'reader' | 'subscriber' | 'blocker' | 'visitor' | 'caller';
 
-interface OfClient {
+interface ClientIdentity {
   readonly client: string;
   readonly role: Role;
-  readonly way: Way;
+  readonly way: ConnectionMode;
 }
 
-export interface Connection extends OfClient {
+export interface Connection extends ClientIdentity {
   readonly openedAt: number;
   /** Undefined until a node has responded. */
   node?: string;
@@ -22,7 +22,7 @@ export interface Connection extends OfClient {
 }
 
 /** A response to a command, or a message to a subscriber. */
-export interface Call extends OfClient {
+export interface Call extends ClientIdentity {
   readonly at: number;
   readonly node: string;
   /** The value, if the command was a write. */
@@ -54,7 +54,7 @@ export interface Fault extends Span {
    */
   readonly replaced?: NodeSpan;
   /** Only the DNS name changed, not the key. */
-  readonly isOfAddress?: true;
+  readonly isAddressChange?: true;
   /** The old primary became a replica while a proxy could still be using it. */
   readonly demoted?: NodeSpan;
   /**

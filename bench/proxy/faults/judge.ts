@@ -35,28 +35,28 @@ export interface Violation {
   readonly what: string;
 }
 
-export interface Verdict {
+export interface ProxyVerdict {
   /** Oldest first. */
   readonly violations: readonly Violation[];
   /**
    * Lost writes that no proxy could prevent, because the node that acknowledged them was the primary or had only just
    * been replaced.
    */
-  readonly unsavable: number;
+  readonly unavoidableLosses: number;
   /** The longest time by which a proxied client recovered later than the matching direct client. */
   readonly slowestMs: number;
 }
 
-export const judge = (history: History): Verdict => {
+export const evaluateProxy = (history: History): ProxyVerdict => {
   const { episodes, stored } = history;
   const calls = history.calls.filter(({ way }) => way === 'proxy');
   const lost = calls.filter(({ write }) => write !== undefined && !stored.has(write));
-  const savable = lost.filter((call) => !episodes.some((episode) => isUnsavable(call, episode)));
+  const avoidable = lost.filter((call) => !episodes.some((episode) => isUnavoidableLoss(call, episode)));
   const recoveries = episodes.flatMap((episode) => recoveriesAfter(episode, history));
   const allowedMs = limitsMs.recovery + (history.staleReads ? limitsMs.return : 0);
   const violations: Violation[] = [
-    ...savable.map(({ at, node }) => violation('lost-write', at, `${node} acknowledged a write that was lost`)),
-    ...history.connections.flatMap((connection) => needlessEnd(connection, history)),
+    ...avoidable.map(({ at, node }) => violation('lost-write', at, `${node} acknowledged a write that was lost`)),
+    ...history.connections.flatMap((connection) => checkUnnecessaryClose(connection, history)),
     ...recoveries
       .filter(({ laterMs }) => laterMs > allowedMs)
       .map(({ at, client }) =>
@@ -66,13 +66,13 @@ export const judge = (history: History): Verdict => {
       .filter(({ unanswered }) => unanswered > 0)
       .map(({ to, unanswered }) => violation('late', to, `${unanswered} new connections did not get a response`)),
     ...calls
-      .filter((call) => call.error !== undefined && !isErrorDue(call, history))
+      .filter((call) => call.error !== undefined && !isErrorExpected(call, history))
       .map(({ at, node, error }) => violation('error', at, `${node} returned ${error}`)),
-    ...(history.staleReads ? episodes.flatMap((episode) => missingRead(episode, history)) : []),
+    ...(history.staleReads ? episodes.flatMap((episode) => checkMissingRead(episode, history)) : []),
   ];
   return {
     violations: violations.toSorted((a, b) => a.at - b.at),
-    unsavable: lost.length - savable.length,
+    unavoidableLosses: lost.length - avoidable.length,
     slowestMs: Math.max(0, ...recoveries.map(({ laterMs }) => laterMs)),
   };
 };
@@ -82,20 +82,20 @@ const violation = (rule: Violation['rule'], at: number, what: string): Violation
 const isIn = (at: number, { from, to }: Span): boolean => at >= from && at <= to;
 
 /** Extends the span by the time that the proxy may take to react to its end. */
-const withGrace = (span: NodeSpan, { isOfAddress }: Episode): NodeSpan => ({
+const withGrace = (span: NodeSpan, { isAddressChange: isOfAddress }: Episode): NodeSpan => ({
   ...span,
   to: span.to + (isOfAddress ? limitsMs.address : limitsMs.check),
 });
 
 /** A demoted primary has replicated all its writes, so only a primary that remained a master can lose any. */
-const isUnsavable = ({ node, at }: Call, episode: Episode): boolean => {
+const isUnavoidableLoss = ({ node, at }: Call, episode: Episode): boolean => {
   const { replaced, demoted, from } = episode;
   if (replaced?.node !== node || demoted) return false;
   return isIn(at, { from: from - limitsMs.lag, to: withGrace(replaced, episode).to });
 };
 
 /** With stale reads, returns the spans from the earliest possible switch to a replica until the latest switch back. */
-const staleSpansOf = ({ staleReads, episodes }: History): readonly Span[] =>
+const listStaleReadSpans = ({ staleReads, episodes }: History): readonly Span[] =>
   episodes.flatMap(({ silent, replaced }) => {
     if (!staleReads || !silent || silent.to - silent.from < limitsMs.turn) return [];
     return { from: silent.from + limitsMs.turn, to: silent.to + (replaced ? 0 : limitsMs.return) + limitsMs.check };
@@ -110,7 +110,7 @@ const isStuck = ({ node, openedAt, endedAt = Number.POSITIVE_INFINITY }: Connect
   if (node !== undefined || endedAt - openedAt > limitsMs.stuck) return false;
   const isAtFault = ({ silent, replaced }: Episode): boolean =>
     [silent, replaced].some((span) => span && Math.abs(openedAt - span.from) <= limitsMs.handshake);
-  return history.episodes.some(isAtFault) || staleSpansOf(history).some((span) => isIn(openedAt, span));
+  return history.episodes.some(isAtFault) || listStaleReadSpans(history).some((span) => isIn(openedAt, span));
 };
 
 const isStuckAt = ({ at, client }: Pick<Recovery, 'at' | 'client'>, history: History): boolean =>
@@ -119,22 +119,22 @@ const isStuckAt = ({ at, client }: Pick<Recovery, 'at' | 'client'>, history: His
       each.client === client && isStuck(each, history) && isIn(at, { from: each.openedAt, to: each.endedAt ?? at }),
   );
 
-const needlessEnd = (connection: Connection, history: History): readonly Violation[] => {
+const checkUnnecessaryClose = (connection: Connection, history: History): readonly Violation[] => {
   const { way, client, role, node, endedAt } = connection;
   if (way === 'direct' || endedAt === undefined) return [];
   // A connection that never got a response could have been headed to any node.
   const covers = (span: NodeSpan): boolean => (node ?? span.node) === span.node && isIn(endedAt, span);
   const isReplaced = (episode: Episode): boolean =>
     [episode.replaced, episode.misled].some((span) => span && covers(withGrace(span, episode)));
-  const endedAlike = (other: Connection): boolean =>
+  const closedSimilarly = (other: Connection): boolean =>
     other.way === 'direct' &&
     other.role === role &&
     other.node === node &&
     Math.abs((other.endedAt ?? 0) - endedAt) <= limitsMs.lag;
   const hasReason =
     history.episodes.some(isReplaced) ||
-    staleSpansOf(history).some((span) => isIn(endedAt, span)) ||
-    history.connections.some(endedAlike);
+    listStaleReadSpans(history).some((span) => isIn(endedAt, span)) ||
+    history.connections.some(closedSimilarly);
   const rule = isStuck(connection, history) ? 'stuck' : 'needless-end';
   return hasReason ? [] : [violation(rule, endedAt, `the connection of ${client} to ${node ?? 'no node'} was closed`)];
 };
@@ -142,11 +142,11 @@ const needlessEnd = (connection: Connection, history: History): readonly Violati
 /**
  * A node may reject a command until the next health check detects that it is a replica, or while it serves stale reads.
  */
-const isErrorDue = ({ node, at, error }: Call, history: History): boolean =>
+const isErrorExpected = ({ node, at, error }: Call, history: History): boolean =>
   history.episodes.some(
     ({ demoted }) => demoted?.node === node && isIn(at, { from: demoted.from, to: demoted.to + limitsMs.check }),
   ) ||
-  (error?.startsWith('READONLY') === true && staleSpansOf(history).some((span) => isIn(at, span)));
+  (error?.startsWith('READONLY') === true && listStaleReadSpans(history).some((span) => isIn(at, span)));
 
 interface Recovery {
   readonly client: string;
@@ -164,18 +164,19 @@ const recoveriesAfter = ({ from: began, to, primary }: Episode, history: History
   const { episodes, connections, calls } = history;
   const next = episodes.find(({ from }) => from > to)?.from ?? Number.POSITIVE_INFINITY;
   const successes = calls.filter(({ at, node, error }) => at >= to && at < next && node === primary && !error);
-  const lasting = connections.filter(({ way, role }) => way === 'proxy' && role !== 'visitor');
-  return [...new Map(lasting.map(({ client, role }) => [client, role]))].map(([client, role]) => {
+  const longLived = connections.filter(({ way, role }) => way === 'proxy' && role !== 'visitor');
+  return [...new Map(longLived.map(({ client, role }) => [client, role]))].map(([client, role]) => {
     const directAt = successes.find((call) => call.way === 'direct' && call.role === role)?.at ?? to;
     const workedAt = successes.find((call) => call.client === client)?.at ?? Number.POSITIVE_INFINITY;
-    const connectedAt = lasting.findLast((each) => each.client === client && each.openedAt <= workedAt)?.openedAt ?? 0;
+    const connectedAt =
+      longLived.findLast((each) => each.client === client && each.openedAt <= workedAt)?.openedAt ?? 0;
     const burstEndedAt = connectedAt >= began ? successes.findLast((call) => call.role === 'visitor')?.at : undefined;
     return { client, at: to, laterMs: workedAt - Math.max(directAt, burstEndedAt ?? 0) };
   });
 };
 
 /** A process that starts during the outage has to detect the outage itself, so a reload restarts the timer. */
-const missingRead = (
+const checkMissingRead = (
   { silent, promotedAt, reloadsAt }: Episode,
   { episodes, calls }: History,
 ): readonly Violation[] => {

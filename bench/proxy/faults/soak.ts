@@ -2,10 +2,10 @@ import { haproxyVersion } from '../../../sandbox/proxy.ts';
 import { seededRandom } from '../../../sandbox/world/options.ts';
 import { printTable } from '../../table.ts';
 import { writesKey } from './client.ts';
+import { formatSecondsFromMs, runEpisode, untilWorking } from './episodes.ts';
 import type { Episode, History, Role } from './history.ts';
-import { judge, limitsMs, type Verdict, type Violation } from './judge.ts';
-import { onStage, type Stage } from './stage.ts';
-import { playEpisode, secondsOf, untilWorking } from './story.ts';
+import { evaluateProxy, limitsMs, type ProxyVerdict, type Violation } from './judge.ts';
+import { type Stage, withFaultStage } from './stage.ts';
 
 export interface Soak {
   readonly seed: number;
@@ -18,38 +18,38 @@ interface Line {
   readonly text: string;
 }
 
-const cast: readonly Role[] = ['writer', 'writer', 'reader', 'subscriber', 'blocker', 'caller'];
+const clientRoles: readonly Role[] = ['writer', 'writer', 'reader', 'subscriber', 'blocker', 'caller'];
 
 /** Injects the seed's faults in real time and prints the verdict. Returns whether the proxy behaved as documented. */
 export const soak = (settings: Soak): Promise<boolean> =>
-  onStage(settings, async (stage) => {
+  withFaultStage(settings, async (stage) => {
     const { seed, minutes, staleReads } = settings;
     const log = followLog(stage);
-    for (const role of cast) for (const way of ['proxy', 'direct'] as const) stage.admit({ role, way });
+    for (const role of clientRoles) for (const way of ['proxy', 'direct'] as const) stage.admit({ role, way });
     await untilWorking(stage, { clients: stage.clients, since: 0 });
     const [random, startedAt] = [seededRandom(seed), Date.now()];
     const episodes: Episode[] = [];
     while (Date.now() < startedAt + minutes * 60_000) {
-      const episode = await playEpisode(stage, random);
+      const episode = await runEpisode(stage, random);
       episodes.push(episode);
-      console.error(`bench proxy: at ${secondsOf(episode.from - startedAt)}, ${episode.title}`);
+      console.error(`bench proxy: at ${formatSecondsFromMs(episode.from - startedAt)}, ${episode.title}`);
     }
     stage.dismiss(stage.clients);
     const stored = new Set(await stage.primary.control.smembers(writesKey));
     const history = { staleReads, episodes, stored, connections: stage.connections, calls: stage.calls };
-    const verdict = judge(history);
+    const verdict = evaluateProxy(history);
     for (const episode of episodes) printViolations(episode, { episodes, verdict, log, startedAt });
     printSummary(settings, { history, verdict });
-    return verdict.violations.every(isStatedLimit);
+    return verdict.violations.every(isDocumentedLimit);
   });
 
 /** docs/proxy.md states that HAProxy before 3.2 cannot close a connection during its handshake. */
-const isStatedLimit = ({ rule }: Violation): boolean =>
+const isDocumentedLimit = ({ rule }: Violation): boolean =>
   rule === 'stuck' && haproxyVersion().localeCompare('3.2', 'en', { numeric: true }) < 0;
 
-const conclusionOf = ({ violations }: Verdict): string => {
+const formatConclusion = ({ violations }: ProxyVerdict): string => {
   if (violations.length === 0) return 'The proxy did not violate any rules.';
-  return violations.every(isStatedLimit)
+  return violations.every(isDocumentedLimit)
     ? 'The proxy only violated the "stuck" rule, which HAProxy before 3.2 cannot meet.'
     : 'THE PROXY VIOLATED A RULE: see the timelines above.';
 };
@@ -73,7 +73,7 @@ const followLog = ({ proxy }: Stage): readonly Line[] => {
 
 interface Evidence {
   readonly episodes: readonly Episode[];
-  readonly verdict: Verdict;
+  readonly verdict: ProxyVerdict;
   readonly log: readonly Line[];
   readonly startedAt: number;
 }
@@ -85,20 +85,25 @@ const printViolations = (episode: Episode, { episodes, verdict, log, startedAt }
     (index === 0 || at >= episode.from) && at < (episodes[index + 1]?.from ?? Number.POSITIVE_INFINITY);
   const broken = Map.groupBy(verdict.violations.filter(isDuring), ({ rule }) => rule);
   if (broken.size === 0) return;
-  const lines = [...[...broken.values()].flatMap(firstOf), ...storyOf(episode), ...log.filter(isDuring)];
-  console.log(`\nAt ${secondsOf(episode.from - startedAt)}, ${episode.title}:`);
+  const lines = [
+    ...[...broken.values()].flatMap(describeFirstViolation),
+    ...describeEpisode(episode),
+    ...log.filter(isDuring),
+  ];
+  console.log(`\nAt ${formatSecondsFromMs(episode.from - startedAt)}, ${episode.title}:`);
   for (const { at, text } of lines.toSorted((a, b) => a.at - b.at))
-    console.log(`${secondsOf(at - episode.from).padStart(9)}  ${text}`);
+    console.log(`${formatSecondsFromMs(at - episode.from).padStart(9)}  ${text}`);
 };
 
-const firstOf = (violations: readonly Violation[]): readonly Line[] =>
+const describeFirstViolation = (violations: readonly Violation[]): readonly Line[] =>
   violations.slice(0, 1).map(({ rule, at, what }) => {
     const lastMs = (violations.at(-1)?.at ?? at) - at;
-    const more = violations.length > 1 ? `, and ${violations.length - 1} more in the next ${secondsOf(lastMs)}` : '';
+    const more =
+      violations.length > 1 ? `, and ${violations.length - 1} more in the next ${formatSecondsFromMs(lastMs)}` : '';
     return { at, text: `VIOLATION ${rule}: ${what}${more}` };
   });
 
-const storyOf = ({ silent, replaced, demoted, misled, reloadsAt, to, primary }: Episode): readonly Line[] => [
+const describeEpisode = ({ silent, replaced, demoted, misled, reloadsAt, to, primary }: Episode): readonly Line[] => [
   ...(silent ? [{ at: silent.from, text: `${silent.node} stops responding` }] : []),
   ...(replaced ? [{ at: replaced.from, text: `${replaced.node} is replaced` }] : []),
   ...(demoted ? [{ at: demoted.from, text: `${demoted.node} becomes a replica` }] : []),
@@ -107,7 +112,7 @@ const storyOf = ({ silent, replaced, demoted, misled, reloadsAt, to, primary }: 
   { at: to, text: `the fault has cleared, and the primary is ${primary}` },
 ];
 
-const printSummary = (settings: Soak, { history, verdict }: { history: History; verdict: Verdict }): void => {
+const printSummary = (settings: Soak, { history, verdict }: { history: History; verdict: ProxyVerdict }): void => {
   const { episodes, connections, calls } = history;
   const proxied = connections.filter(({ way }) => way === 'proxy');
   const broken = (name: Violation['rule']): number => verdict.violations.filter(({ rule }) => rule === name).length;
@@ -116,7 +121,7 @@ const printSummary = (settings: Soak, { history, verdict }: { history: History; 
     'primary node changes': episodes.filter(({ replaced }) => replaced).length,
     reloads: episodes.flatMap(({ reloadsAt }) => reloadsAt).length,
     'acknowledged writes': calls.filter(({ way, write }) => way === 'proxy' && write).length,
-    '  lost unavoidably': verdict.unsavable,
+    '  lost unavoidably': verdict.unavoidableLosses,
     '  lost by the proxy': broken('lost-write'),
     connections: proxied.length,
     '  ended': proxied.filter(({ endedAt }) => endedAt).length,
@@ -131,8 +136,8 @@ const printSummary = (settings: Soak, { history, verdict }: { history: History; 
     `Seed ${settings.seed} for ${settings.minutes} min, HAProxy ${haproxyVersion()}, ${settings.staleReads ? 'with' : 'without'} PROXY_STALE_READS`,
     Object.entries(counts).map(([what, count]) => ({ 'through the proxy': what, count })),
     [
-      `No proxy can save a write that was not yet replicated, or that a replaced master accepts before the change is detectable.\nThe judge allows ${secondsOf(limitsMs.check)} after the key changes, and ${secondsOf(limitsMs.address)} after the last stale DNS response.`,
-      conclusionOf(verdict),
+      `No proxy can save a write that was not yet replicated, or that a replaced master accepts before the change is detectable.\nThe judge allows ${formatSecondsFromMs(limitsMs.check)} after the key changes, and ${formatSecondsFromMs(limitsMs.address)} after the last stale DNS response.`,
+      formatConclusion(verdict),
     ],
   );
 };

@@ -4,7 +4,7 @@ import { proxyFiles } from '../../../cli/proxy/proxy-files.ts';
 import { redisKeys } from '../../../functions/contract/names.ts';
 import { formatEpoch } from '../../../functions/shared/epoch.ts';
 import { startDns } from '../../../sandbox/dns.ts';
-import { until } from '../../../sandbox/drill/until.ts';
+import { pollUntil } from '../../../sandbox/drill/poll-until.ts';
 import { type RunningProxy, startHaproxy } from '../../../sandbox/proxy.ts';
 import { freePort } from '../../../sandbox/world/datastores.ts';
 import { Cleanup, SandboxError } from '../../../sandbox/world/options.ts';
@@ -13,7 +13,7 @@ import { Client, type ClientSpec, type Route } from './client.ts';
 import type { Call, Connection } from './history.ts';
 
 const regions = ['us-east-1', 'us-west-2', 'eu-west-1'];
-const proxyLogin = { CACHE_USER: 'proxy', CACHE_PASSWORD: 'password-of-the-proxy' };
+const proxyCredentials = { CACHE_USER: 'proxy', CACHE_PASSWORD: 'password-of-the-proxy' };
 const hostOf = (region: string): string => `${region}.bench.cache.amazonaws.com`;
 
 export interface Node extends Server {
@@ -26,7 +26,10 @@ interface Settings {
 }
 
 /** Runs `play` on a new stage whose proxy has these settings, and cleans up afterwards. */
-export const onStage = async <Result>(settings: Settings, play: (stage: Stage) => Promise<Result>): Promise<Result> => {
+export const withFaultStage = async <Result>(
+  settings: Settings,
+  play: (stage: Stage) => Promise<Result>,
+): Promise<Result> => {
   const cleanup = new Cleanup();
   try {
     const servers = new Servers([hostOf('*')]);
@@ -39,11 +42,11 @@ export const onStage = async <Result>(settings: Settings, play: (stage: Stage) =
     const members = regions.map((region) => ({ region, host: hostOf(region), port: nodes[0].port }));
     const files = proxyFiles({ datastore: 'sessions', members, tls: true, ca, nameserver: `${dns.host}:${dns.port}` });
     const env = {
-      ...proxyLogin,
+      ...proxyCredentials,
       PROXY_EPOCH_FILE: path.join(path.dirname(caFile), 'epoch'),
       PROXY_STALE_READS: String(settings.staleReads ?? false),
     };
-    await follow(nodes[0], nodes);
+    await replicateFrom(nodes[0], nodes);
     await nodes[0].control.set(redisKeys.primary, formatEpoch({ counter: 1, region: nodes[0].region }));
     const proxy = await startHaproxy(files, { env, flags: ['-W'], maxFiles: settings.maxFiles });
     cleanup.add(proxy.stop);
@@ -112,7 +115,7 @@ export class Stage {
     await heir.control.replicaof('NO', 'ONE');
     this.primary = heir;
     for (const client of this.clients) if (client.way === 'direct') client.reconnect();
-    await follow(heir, followers);
+    await replicateFrom(heir, followers);
   }
 
   /** Writes the key that identifies the primary. Returns the time just before the write. */
@@ -126,7 +129,7 @@ export class Stage {
 
   /** Resolves once every other node is replicating from the primary. */
   heal(): Promise<void> {
-    return follow(this.primary, this.nodes);
+    return replicateFrom(this.primary, this.nodes);
   }
 
   /** Starts `count` identical clients. */
@@ -135,9 +138,9 @@ export class Stage {
       spec.way === 'proxy'
         ? { host: '127.0.0.1', port: this.proxy.port }
         : { host: this.primary.ip, port: this.primary.port, tls: this.#tls };
-    const admitted = Array.from({ length: count }, () => new Client(spec, { route, notes: this }));
-    this.clients = [...this.clients, ...admitted];
-    return admitted;
+    const started = Array.from({ length: count }, () => new Client(spec, { route, notes: this }));
+    this.clients = [...this.clients, ...started];
+    return started;
   }
 
   dismiss(clients: readonly Client[]): void {
@@ -147,9 +150,9 @@ export class Stage {
 }
 
 /** Waits up to `ms` for the condition. Returns whether it was met. */
-export const within = (ms: number, holds: () => boolean | Promise<boolean>): Promise<boolean> => {
+export const within = (ms: number, condition: () => boolean | Promise<boolean>): Promise<boolean> => {
   const deadline = Date.now() + ms;
-  return until(holds, { isOver: () => Date.now() > deadline, everyMs: 50 });
+  return pollUntil(condition, { isOver: () => Date.now() > deadline, everyMs: 50 });
 };
 
 const startNodes = async (servers: Servers): Promise<Parts['nodes']> => {
@@ -157,14 +160,20 @@ const startNodes = async (servers: Servers): Promise<Parts['nodes']> => {
   const start = async (index: number): Promise<Node> => {
     // The port is only known to be free on 127.0.0.1, so concurrent benchmarks need different addresses.
     const server = await servers.start({ ip: `127.${1 + (process.pid % 250)}.0.${index + 1}`, port, tls: true });
-    const rights = [`~${redisKeys.primary}`, '+get', '+info'];
-    await server.control.acl('SETUSER', proxyLogin.CACHE_USER, 'on', `>${proxyLogin.CACHE_PASSWORD}`, ...rights);
+    const permissions = [`~${redisKeys.primary}`, '+get', '+info'];
+    await server.control.acl(
+      'SETUSER',
+      proxyCredentials.CACHE_USER,
+      'on',
+      `>${proxyCredentials.CACHE_PASSWORD}`,
+      ...permissions,
+    );
     return { ...server, region: regions[Math.floor(index / 2)] ?? '' };
   };
   return Promise.all([start(0), ...[1, 2, 3, 4, 5].map(start)]);
 };
 
-const follow = async (primary: Node, nodes: readonly Node[]): Promise<void> => {
+const replicateFrom = async (primary: Node, nodes: readonly Node[]): Promise<void> => {
   const replicas = nodes.filter((node) => node !== primary);
   await Promise.all(replicas.map(({ control }) => control.replicaof(primary.ip, primary.port)));
   for (const { control, ip } of replicas)

@@ -92,6 +92,12 @@ export class Application {
 
 const environmentFor = ({ url, database }: Route): NodeJS.ProcessEnv => {
   const ca = path.resolve('ca.pem');
-  const own = `${url}/${database}`;
-  return { ...process.env, SSL_CERT_FILE: ca, NODE_EXTRA_CA_CERTS: ca, REDIS_URL: own, RQ_REDIS_URL: own };
+  const databaseUrl = `${url}/${database}`;
+  return {
+    ...process.env,
+    SSL_CERT_FILE: ca,
+    NODE_EXTRA_CA_CERTS: ca,
+    REDIS_URL: databaseUrl,
+    RQ_REDIS_URL: databaseUrl,
+  };
 };

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { chosen } from '../../choose-rows.ts';
+import { selectRows } from '../../choose-rows.ts';
 import { buildWith, type Toolchain } from '../../clients/toolchain.ts';
 import { apps, go, java, makeTrustStore, node, php, python, ruby } from './toolchains.ts';
 
@@ -63,7 +63,7 @@ export const frameworkNames: readonly string[] = Object.keys(recipes);
 /** Installs the frameworks that `--rows` selects. Prints a message for each skipped language. */
 export const installFrameworks = async (rows?: readonly string[]): Promise<readonly Framework[]> => {
   const installed: Framework[] = [];
-  for (const [toolchain, wanted] of Map.groupBy(chosen(recipes, rows), ([, recipe]) => recipe.toolchain)) {
+  for (const [toolchain, wanted] of Map.groupBy(selectRows(recipes, rows), ([, recipe]) => recipe.toolchain)) {
     const built = await buildWith(toolchain, `frameworks/${toolchain.language}`);
     if ('missing' in built) {
       console.log(`\n${built.missing}`);

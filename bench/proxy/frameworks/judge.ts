@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Row } from '../../table.ts';
 import type { Application } from './application.ts';
-import type { Act } from './story.ts';
+import type { FrameworkPhase } from './phases.ts';
 
 /** Explains the columns. */
 export const legend = `"write" and "job" are the seconds until a write is acknowledged and a new job is finished on the current primary.
@@ -9,7 +9,7 @@ An acknowledged write is lost if that primary does not have it and no worker fin
 "exits" lists the status of each process that exited. The benchmark restarts it after a second.`;
 
 /** Builds one application's row, counting the writes that were acknowledged since its previous row. */
-export const judge = async (application: Application, act: Act): Promise<Row> => {
+export const buildApplicationRow = async (application: Application, act: FrameworkPhase): Promise<Row> => {
   const { framework, route, acknowledged, finished } = application;
   const secondsUntil = (times: ReadonlyMap<string, number>): string => {
     const first = [...times].find(
@@ -23,19 +23,19 @@ export const judge = async (application: Application, act: Act): Promise<Row> =>
     way: route.way,
     write: secondsUntil(acknowledged),
     job: framework.kind === 'queue' ? secondsUntil(finished) : '',
-    exits: exitsOf(application),
+    exits: describeExits(application),
     'at the end': application.isWorking ? 'works' : 'broken',
-    ...(framework.kind !== 'broadcast' && (await lossesOf(application, act))),
+    ...(framework.kind !== 'broadcast' && (await countLosses(application, act))),
   };
 };
 
 /** For example, `status 0, status 1 (3 times)`. */
-const exitsOf = (application: Application): string =>
+const describeExits = (application: Application): string =>
   [...Map.groupBy(application.takeExits(), (status) => status)]
     .map(([status, { length }]) => `status ${status}${length > 1 ? ` (${length} times)` : ''}`)
     .join(', ') || 'none';
 
-const lossesOf = async (application: Application, { primary, untold, turnedAt }: Act): Promise<Row> => {
+const countLosses = async (application: Application, { primary, untold, turnedAt }: FrameworkPhase): Promise<Row> => {
   const { database } = application.route;
   const writes = application.takeWrites();
   const stored = await primary.stored(database);
@@ -44,10 +44,12 @@ const lossesOf = async (application: Application, { primary, untold, turnedAt }:
   const unfinished = writes.filter((write) => !application.finished.has(write));
   const lost = unfinished.filter((write) => !stored.has(write));
   const neverArrived = lost.filter((write) => primary.receivedAt(database, write) === 0);
-  const toUntold = neverArrived.filter((write) => untold && untold.receivedAt(database, write) >= turnedAt).length;
+  const lostToOldPrimary = neverArrived.filter(
+    (write) => untold && untold.receivedAt(database, write) >= turnedAt,
+  ).length;
   return {
     lost: `${lost.length} of ${writes.length}`,
-    ...(untold && { 'to old primary': toUntold, 'to lag': neverArrived.length - toUntold }),
+    ...(untold && { 'to old primary': lostToOldPrimary, 'to lag': neverArrived.length - lostToOldPrimary }),
     'waiting jobs': application.framework.kind === 'queue' ? unfinished.length - lost.length : '',
   };
 };

@@ -11,9 +11,15 @@ import { printTable } from '../../table.ts';
 import { Application, logFolder } from './application.ts';
 import type { Framework } from './catalogue.ts';
 import { type Datastore, primaryName, startDatastore } from './datastore.ts';
-import { judge, legend } from './judge.ts';
+import { buildApplicationRow, legend } from './judge.ts';
 import { password, port } from './member.ts';
-import { type Act, playBusyPrimary, playFailover, playOutage, playSwitchover } from './story.ts';
+import {
+  type FrameworkPhase,
+  simulateBusyPrimary,
+  simulateFailoverPhase,
+  simulateShortOutage,
+  simulateSwitchoverPhase,
+} from './phases.ts';
 
 const simulated = `Each application gets a REDIS_URL and writes up to five times a second (RQ once). All use default settings, but
 socket.io-warn runs with Node's --unhandled-rejections=warn. The servers, TLS, the password, replication, HAProxy and the
@@ -37,10 +43,10 @@ const measure = async (frameworks: readonly Framework[]): Promise<void> => {
   const byName = start('name', 0);
   const proxied = start('proxy', byName.length);
   await untilWorking([...byName, ...proxied]);
-  for (const play of [playBusyPrimary, playOutage, playFailover])
-    await report(await play(datastore), [...byName, ...proxied]);
+  for (const runPhase of [simulateBusyPrimary, simulateShortOutage, simulateFailoverPhase])
+    await report(await runPhase(datastore), [...byName, ...proxied]);
   for (const application of byName) application.stop();
-  await report(await playSwitchover(datastore), proxied);
+  await report(await simulateSwitchoverPhase(datastore), proxied);
   console.log(`\n${legend}\n\n${simulated}\n\nThe logs are in ${logFolder}.`);
 };
 
@@ -66,9 +72,9 @@ const untilWorking = async (applications: readonly Application[]): Promise<void>
   await wait(5000);
 };
 
-const report = async (act: Act, applications: readonly Application[]): Promise<void> => {
+const report = async (act: FrameworkPhase, applications: readonly Application[]): Promise<void> => {
   appendFileSync(path.join(logFolder, 'story.log'), `${new Date(act.turnedAt).toISOString()} ${act.title}: second 0\n`);
-  const rows = await Promise.all(applications.map((application) => judge(application, act)));
+  const rows = await Promise.all(applications.map((application) => buildApplicationRow(application, act)));
   printTable(`${act.title}, with unmodified applications`, rows, [act.about]);
 };
 

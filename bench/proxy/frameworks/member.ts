@@ -33,18 +33,18 @@ export const startMember = async (servers: Servers, place: Place): Promise<Membe
   const received = new Map<string, number>();
   const monitor = await control.monitor();
   monitor.on('monitor', (seconds: string, args: readonly string[], _source: string, database: string) => {
-    for (const write of writesIn(args)) received.set(`${database} ${write}`, Number(seconds) * 1000);
+    for (const write of extractWrites(args)) received.set(`${database} ${write}`, Number(seconds) * 1000);
   });
   return {
     ...place,
     control,
     signal,
     receivedAt: (database, write) => received.get(`${database} ${write}`) ?? 0,
-    stored: async (database) => new Set(writesIn(await control.eval(readValues, 0, database))),
+    stored: async (database) => new Set(extractWrites(await control.eval(readValues, 0, database))),
   };
 };
 
-const writesIn = (values: unknown): readonly string[] => String(values).match(/write-\d+/g) ?? [];
+const extractWrites = (values: unknown): readonly string[] => String(values).match(/write-\d+/g) ?? [];
 
 /** Uses a script so that jobs cannot move between keys during the read. */
 const readValues = `

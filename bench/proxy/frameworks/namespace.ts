@@ -42,8 +42,8 @@ export const runIsolated = async (command: readonly string[]): Promise<string | 
   });
   if (child.pid) watchdog.guard([child.pid]);
   try {
-    const [[status, signal], complaint] = await Promise.all([once(child, 'exit'), text(child.stderr)]);
-    return status === 0 ? undefined : complaint.trim() || `it exited with ${signal ?? status}`;
+    const [[status, signal], stderr] = await Promise.all([once(child, 'exit'), text(child.stderr)]);
+    return status === 0 ? undefined : stderr.trim() || `it exited with ${signal ?? status}`;
   } catch (error) {
     if (Object(error).code !== 'ENOENT') throw error;
     return 'unshare is not on the PATH';
@@ -54,11 +54,11 @@ export const runIsolated = async (command: readonly string[]): Promise<string | 
 };
 
 /** Drops all packets to and from this address. Only works under `runIsolated`. */
-export const silence = async (ip: string): Promise<void> => {
+export const dropPackets = async (ip: string): Promise<void> => {
   await run(['nft', `add rule ${chain} ip saddr ${ip} drop; add rule ${chain} ip daddr ${ip} drop`]);
 };
 
 /** Stops dropping packets. */
-export const endSilence = async (): Promise<void> => {
+export const stopDroppingPackets = async (): Promise<void> => {
   await run(['nft', `flush chain ${chain}`]);
 };

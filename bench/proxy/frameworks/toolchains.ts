@@ -32,11 +32,11 @@ export const python: Toolchain = {
   needs: [['python3', '-c', 'import ensurepip, sys; assert sys.version_info >= (3, 10)']],
   build: async (folder) => {
     const versions = { celery: '5.7.0', django: '5.2.20', redis: '8.2.1', rq: '3.1.0' };
-    const own = path.join(folder, 'bin/python');
+    const interpreter = path.join(folder, 'bin/python');
     await run(['python3', '-m', 'venv', folder]);
-    await run([own, '-m', 'pip', 'install', 'celery[redis]', ...pinned(versions, '==')]);
+    await run([interpreter, '-m', 'pip', 'install', 'celery[redis]', ...pinned(versions, '==')]);
     // -B keeps __pycache__ out of the sources. -u disables output buffering.
-    return { versions, command: () => ['env', `PYTHONPATH=${apps}`, own, '-B', '-u'] };
+    return { versions, command: () => ['env', `PYTHONPATH=${apps}`, interpreter, '-B', '-u'] };
   },
 };
 

@@ -8,37 +8,37 @@ import {
 } from '@aws-sdk/client-elasticache';
 import type { Snapshots, SnapshotView } from '../../backup-ports.ts';
 import type { ClusterSettings } from '../../contract/manifest.ts';
-import { given, unless } from '../given.ts';
+import { ignoreError, requireField } from '../responses.ts';
 import { describeGroup } from './group.ts';
-import { isLoneNode } from './node.ts';
+import { isStandaloneNode } from './node.ts';
 
 /**
  * Snapshots of replication groups and standalone nodes.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateSnapshot.html
  */
-export const nodeSnapshots = (client: ElastiCacheClient, mayBeLone: (id: string) => boolean): Snapshots => {
+export const nodeSnapshots = (client: ElastiCacheClient, mayBeStandalone: (id: string) => boolean): Snapshots => {
   /**
    * In cluster mode, a snapshot covers the whole cluster. Otherwise it is taken from one node. A replica is under less
    * load, but only the primary is guaranteed to have the latest writes.
    */
-  const sourceOf = async (id: string, role: string) => {
-    if (mayBeLone(id) && (await isLoneNode(client, id))) return { CacheClusterId: id };
+  const findSource = async (id: string, role: string) => {
+    if (mayBeStandalone(id) && (await isStandaloneNode(client, id))) return { CacheClusterId: id };
     const group = await describeGroup(client, id);
     if (group.ClusterEnabled) return { ReplicationGroupId: id };
     const nodes = group.NodeGroups?.[0]?.NodeGroupMembers ?? [];
     const node = nodes.find(({ CurrentRole }) => CurrentRole === role) ?? nodes[0];
-    return { CacheClusterId: given(node?.CacheClusterId, 'a node') };
+    return { CacheClusterId: requireField(node?.CacheClusterId, 'a node') };
   };
 
   return {
     read: async (SnapshotName) => {
       const command = new DescribeSnapshotsCommand({ SnapshotName, ShowNodeGroupConfig: true });
-      const [found] = (await unless('SnapshotNotFoundFault', client.send(command)))?.Snapshots ?? [];
-      return found && viewOf(found);
+      const [found] = (await ignoreError('SnapshotNotFoundFault', client.send(command)))?.Snapshots ?? [];
+      return found && toSnapshotView(found);
     },
 
     take: async (SnapshotName, replicationGroupId, role = 'replica') => {
-      const source = await sourceOf(replicationGroupId, role);
+      const source = await findSource(replicationGroupId, role);
       await client.send(new CreateSnapshotCommand({ SnapshotName, ...source }));
     },
 
@@ -48,12 +48,12 @@ export const nodeSnapshots = (client: ElastiCacheClient, mayBeLone: (id: string)
     },
 
     remove: async (SnapshotName) => {
-      await unless('SnapshotNotFoundFault', client.send(new DeleteSnapshotCommand({ SnapshotName })));
+      await ignoreError('SnapshotNotFoundFault', client.send(new DeleteSnapshotCommand({ SnapshotName })));
     },
   };
 };
 
-const viewOf = ({
+const toSnapshotView = ({
   SnapshotStatus,
   Engine,
   EngineVersion,
@@ -61,11 +61,11 @@ const viewOf = ({
   NodeSnapshots = [],
   ...rest
 }: Snapshot): SnapshotView => ({
-  status: given(SnapshotStatus, 'a status'),
-  engine: given(Engine, 'an engine'),
-  engineVersion: given(EngineVersion, 'an engine version'),
-  nodeType: given(CacheNodeType, 'a node type'),
-  settings: settingsOf(rest),
+  status: requireField(SnapshotStatus, 'a status'),
+  engine: requireField(Engine, 'an engine'),
+  engineVersion: requireField(EngineVersion, 'an engine version'),
+  nodeType: requireField(CacheNodeType, 'a node type'),
+  settings: toClusterSettings(rest),
   ...(rest.CacheClusterId && { node: rest.CacheClusterId }),
   // The files are numbered in shard order.
   shards: NodeSnapshots.toSorted((a, b) => (a.NodeGroupId ?? '').localeCompare(b.NodeGroupId ?? '')).map(
@@ -80,7 +80,7 @@ const viewOf = ({
  * A snapshot of one node carries that node's snapshot retention and window, so those two settings are read from the
  * cluster instead.
  */
-const settingsOf = (snapshot: Snapshot): ClusterSettings => {
+const toClusterSettings = (snapshot: Snapshot): ClusterSettings => {
   const { Durability, CacheParameterGroupName: group = 'default.', AutoMinorVersionUpgrade } = snapshot;
   return {
     ...((Durability === 'sync' || Durability === 'async') && { durability: Durability }),

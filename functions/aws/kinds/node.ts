@@ -3,8 +3,8 @@ import type { ClusterView } from '../../backup-ports.ts';
 import { maxIdLength } from '../../contract/kinds.ts';
 import type { Engine } from '../../contract/manifest.ts';
 import type { MemberView } from '../../ports.ts';
-import { given, unless } from '../given.ts';
-import { engineOf, logsOf, readGroup, readGroupEngine, readGroupMember } from './group.ts';
+import { ignoreError, requireField } from '../responses.ts';
+import { readGroup, readGroupEngine, readGroupMember, toEngine, toLogSettings } from './group.ts';
 
 /**
  * Standalone nodes. A restore creates a replication group, so once the node is deleted its id refers to that group.
@@ -18,14 +18,14 @@ export const readNode = async (client: ElastiCacheClient, id: string): Promise<C
   const { CacheNodeType, SnapshotRetentionLimit, SnapshotWindow, NetworkType = 'ipv4' } = node;
   return {
     kind: 'node',
-    status: statusOf(node),
+    status: toGroupStatus(node),
     ...(CacheNodeType && { nodeType: CacheNodeType }),
     settings: {
       ...(SnapshotRetentionLimit !== undefined && { snapshotRetentionDays: SnapshotRetentionLimit }),
       ...(SnapshotWindow && { snapshotWindow: SnapshotWindow }),
       ...(NetworkType !== 'ipv4' && { networkType: NetworkType }),
       ...(node.TransitEncryptionEnabled && { tls: true }),
-      ...logsOf(node.LogDeliveryConfigurations),
+      ...toLogSettings(node.LogDeliveryConfigurations),
     },
   };
 };
@@ -38,12 +38,12 @@ export const readNodeMember = async (client: ElastiCacheClient, id: string): Pro
   const node = await describe(client, id);
   if (!node) return readGroupMember(client, id);
   const { Address, Port } = { ...node.CacheNodes?.[0]?.Endpoint };
-  const status = statusOf(node);
+  const status = toGroupStatus(node);
   return {
     status,
     cluster: false,
     ...(Address && { primary: Address, reader: Address }),
-    port: given(Port, 'a port'),
+    port: requireField(Port, 'a port'),
     shards: [{ id: '0001', status, nodes: 1 }],
     ...(node.AuthTokenEnabled && { hasAuthToken: true }),
     nodes: [id],
@@ -52,10 +52,10 @@ export const readNodeMember = async (client: ElastiCacheClient, id: string): Pro
 
 export const readNodeEngine = async (client: ElastiCacheClient, id: string): Promise<Engine> => {
   const node = await describe(client, id);
-  return node ? engineOf(node) : readGroupEngine(client, id);
+  return node ? toEngine(node) : readGroupEngine(client, id);
 };
 
-export const isLoneNode = async (client: ElastiCacheClient, id: string): Promise<boolean> =>
+export const isStandaloneNode = async (client: ElastiCacheClient, id: string): Promise<boolean> =>
   (await describe(client, id)) !== undefined;
 
 /**
@@ -64,15 +64,15 @@ export const isLoneNode = async (client: ElastiCacheClient, id: string): Promise
  */
 const describe = async (client: ElastiCacheClient, CacheClusterId: string): Promise<CacheCluster | undefined> => {
   const command = new DescribeCacheClustersCommand({ CacheClusterId, ShowCacheNodeInfo: true });
-  const node = client.send(command).then(({ CacheClusters }) => given(CacheClusters?.[0], 'the node'));
+  const node = client.send(command).then(({ CacheClusters }) => requireField(CacheClusters?.[0], 'the node'));
   if (CacheClusterId.length > maxIdLength) return node;
-  const [lone, group] = await Promise.all([
-    unless('CacheClusterNotFoundFault', node),
-    unless('ReplicationGroupNotFoundFault', readGroup(client, CacheClusterId)),
+  const [standalone, group] = await Promise.all([
+    ignoreError('CacheClusterNotFoundFault', node),
+    ignoreError('ReplicationGroupNotFoundFault', readGroup(client, CacheClusterId)),
   ]);
-  return group?.backup === undefined ? lone : undefined;
+  return group?.backup === undefined ? standalone : undefined;
 };
 
 /** Replication groups have no `deleted` status: they stay `deleting` until they are gone. */
-const statusOf = ({ CacheClusterStatus: status }: CacheCluster): string =>
-  status === 'deleted' ? 'deleting' : given(status, 'a status');
+const toGroupStatus = ({ CacheClusterStatus: status }: CacheCluster): string =>
+  status === 'deleted' ? 'deleting' : requireField(status, 'a status');

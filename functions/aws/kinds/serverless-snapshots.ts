@@ -7,17 +7,17 @@ import {
   type ServerlessCacheSnapshot,
 } from '@aws-sdk/client-elasticache';
 import type { Snapshots, SnapshotView } from '../../backup-ports.ts';
-import { given, unless } from '../given.ts';
-import { stateOf } from './serverless.ts';
+import { ignoreError, requireField } from '../responses.ts';
+import { normalizeServerlessStatus } from './serverless.ts';
 
-const absent = 'ServerlessCacheSnapshotNotFoundFault';
+const notFound = 'ServerlessCacheSnapshotNotFoundFault';
 
 /** https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateServerlessCacheSnapshot.html */
 export const serverlessSnapshots = (client: ElastiCacheClient): Snapshots => ({
   read: async (ServerlessCacheSnapshotName) => {
     const command = new DescribeServerlessCacheSnapshotsCommand({ ServerlessCacheSnapshotName });
-    const [found] = (await unless(absent, client.send(command)))?.ServerlessCacheSnapshots ?? [];
-    return found && viewOf(found);
+    const [found] = (await ignoreError(notFound, client.send(command)))?.ServerlessCacheSnapshots ?? [];
+    return found && toSnapshotView(found);
   },
 
   take: async (ServerlessCacheSnapshotName, ServerlessCacheName) => {
@@ -29,14 +29,19 @@ export const serverlessSnapshots = (client: ElastiCacheClient): Snapshots => ({
   },
 
   remove: async (ServerlessCacheSnapshotName) => {
-    await unless(absent, client.send(new DeleteServerlessCacheSnapshotCommand({ ServerlessCacheSnapshotName })));
+    await ignoreError(notFound, client.send(new DeleteServerlessCacheSnapshotCommand({ ServerlessCacheSnapshotName })));
   },
 });
 
-const viewOf = ({ Status, CreateTime, BytesUsedForCache, ...snapshot }: ServerlessCacheSnapshot): SnapshotView => ({
-  status: stateOf(Status),
-  engine: given(snapshot.ServerlessCacheConfiguration?.Engine, 'an engine').toLowerCase(),
-  engineVersion: given(snapshot.ServerlessCacheConfiguration?.MajorEngineVersion, 'an engine version'),
+const toSnapshotView = ({
+  Status,
+  CreateTime,
+  BytesUsedForCache,
+  ...snapshot
+}: ServerlessCacheSnapshot): SnapshotView => ({
+  status: normalizeServerlessStatus(Status),
+  engine: requireField(snapshot.ServerlessCacheConfiguration?.Engine, 'an engine').toLowerCase(),
+  engineVersion: requireField(snapshot.ServerlessCacheConfiguration?.MajorEngineVersion, 'an engine version'),
   ...(/^\d{1,15}$/.test(BytesUsedForCache ?? '') && { storedBytes: Number(BytesUsedForCache) }),
   shards: [{ ...(CreateTime && { dataFrom: CreateTime.toISOString() }) }],
   hidesShards: true,

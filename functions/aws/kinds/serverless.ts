@@ -8,11 +8,11 @@ import {
 } from '@aws-sdk/client-elasticache';
 import type { ClusterView } from '../../backup-ports.ts';
 import type { Engine, Limits } from '../../contract/manifest.ts';
-import type { ClusterOrder } from '../../contract/restore.ts';
+import type { CreateClusterRequest } from '../../contract/restore.ts';
 import type { MemberView } from '../../ports.ts';
-import { given } from '../given.ts';
-import { descriptionOf, originIn } from './description.ts';
-import { engineOf, filesOf, tagsOf } from './group.ts';
+import { requireField } from '../responses.ts';
+import { buildClusterDescription, parseClusterDescription } from './description.ts';
+import { toEngine, toRequestTags, toSnapshotArns } from './group.ts';
 
 /**
  * Serverless caches. Every read throws if the cache does not exist.
@@ -24,11 +24,11 @@ export const readServerless = async (client: ElastiCacheClient, name: string): P
   const { SnapshotRetentionLimit, DailySnapshotTime, UserGroupId, KmsKeyId = '', NetworkType = 'ipv4' } = cache;
   return {
     kind: 'serverless',
-    status: stateOf(cache.Status),
-    ...originIn(cache.Description),
+    status: normalizeServerlessStatus(cache.Status),
+    ...parseClusterDescription(cache.Description),
     settings: {
       tls: true,
-      limits: limitsOf(cache.CacheUsageLimits),
+      limits: toLimits(cache.CacheUsageLimits),
       ...(SnapshotRetentionLimit !== undefined && { snapshotRetentionDays: SnapshotRetentionLimit }),
       ...(DailySnapshotTime && { dailySnapshotTime: DailySnapshotTime }),
       ...(UserGroupId && { userGroup: UserGroupId }),
@@ -41,12 +41,12 @@ export const readServerless = async (client: ElastiCacheClient, name: string): P
 /** Clients see a single-shard cluster, regardless of how many shards ElastiCache runs behind it. */
 export const readServerlessMember = async (client: ElastiCacheClient, name: string): Promise<MemberView> => {
   const { Status, Endpoint, ReaderEndpoint, UserGroupId, CreateTime } = await describe(client, name);
-  const status = stateOf(Status);
+  const status = normalizeServerlessStatus(Status);
   return {
     status,
     cluster: true,
     ...(Endpoint?.Address && { configuration: Endpoint.Address }),
-    port: given(Endpoint?.Port, 'a port'),
+    port: requireField(Endpoint?.Port, 'a port'),
     ...(ReaderEndpoint?.Port && { readerPort: ReaderEndpoint.Port }),
     shards: [{ id: '0001', status }],
     ...(CreateTime && { createdAt: CreateTime.toISOString() }),
@@ -57,26 +57,26 @@ export const readServerlessMember = async (client: ElastiCacheClient, name: stri
 
 export const readServerlessEngine = async (client: ElastiCacheClient, name: string): Promise<Engine> => {
   const cache = await describe(client, name);
-  return engineOf({ Engine: cache.Engine, EngineVersion: cache.MajorEngineVersion });
+  return toEngine({ Engine: cache.Engine, EngineVersion: cache.MajorEngineVersion });
 };
 
-export const createServerless = (client: ElastiCacheClient, order: ClusterOrder): Promise<unknown> =>
+export const createServerless = (client: ElastiCacheClient, request: CreateClusterRequest): Promise<unknown> =>
   client.send(
     new CreateServerlessCacheCommand({
-      ServerlessCacheName: order.replicationGroupId,
-      Description: descriptionOf(order),
-      Engine: order.engine,
-      MajorEngineVersion: order.engineVersion.split('.')[0],
-      SnapshotArnsToRestore: filesOf(order),
-      SubnetIds: order.subnets,
-      SecurityGroupIds: [...order.securityGroups],
-      UserGroupId: order.userGroups?.[0]?.toLowerCase(),
-      KmsKeyId: order.kmsKey,
-      CacheUsageLimits: limitsRequestOf(order.kept?.limits),
-      SnapshotRetentionLimit: order.kept?.snapshotRetentionDays ?? 1,
+      ServerlessCacheName: request.replicationGroupId,
+      Description: buildClusterDescription(request),
+      Engine: request.engine,
+      MajorEngineVersion: request.engineVersion.split('.')[0],
+      SnapshotArnsToRestore: toSnapshotArns(request),
+      SubnetIds: request.subnets,
+      SecurityGroupIds: [...request.securityGroups],
+      UserGroupId: request.userGroups?.[0]?.toLowerCase(),
+      KmsKeyId: request.kmsKey,
+      CacheUsageLimits: toUsageLimits(request.kept?.limits),
+      SnapshotRetentionLimit: request.kept?.snapshotRetentionDays ?? 1,
       // The time is meaningless without a retention period, and ElastiCache might reject the combination.
-      DailySnapshotTime: order.kept?.snapshotRetentionDays === 0 ? undefined : order.kept?.dailySnapshotTime,
-      Tags: tagsOf(order),
+      DailySnapshotTime: request.kept?.snapshotRetentionDays === 0 ? undefined : request.kept?.dailySnapshotTime,
+      Tags: toRequestTags(request),
     }),
   );
 
@@ -84,22 +84,23 @@ export const removeServerless = (client: ElastiCacheClient, ServerlessCacheName:
   client.send(new DeleteServerlessCacheCommand({ ServerlessCacheName }));
 
 /** The API reference lists serverless cache statuses in upper case, but users report seeing them in lower case. */
-export const stateOf = (status: string | undefined): string => given(status, 'a status').toLowerCase();
+export const normalizeServerlessStatus = (status: string | undefined): string =>
+  requireField(status, 'a status').toLowerCase();
 
 const describe = async (client: ElastiCacheClient, ServerlessCacheName: string): Promise<ServerlessCache> => {
   const { ServerlessCaches } = await client.send(new DescribeServerlessCachesCommand({ ServerlessCacheName }));
-  return given(ServerlessCaches?.[0], 'the cache');
+  return requireField(ServerlessCaches?.[0], 'the cache');
 };
 
 /** A limit that has been removed is reported as zero. */
-const limitsOf = ({ DataStorage: storage, ECPUPerSecond: ecpu }: CacheUsageLimits = {}): Limits => ({
+const toLimits = ({ DataStorage: storage, ECPUPerSecond: ecpu }: CacheUsageLimits = {}): Limits => ({
   ...(storage?.Minimum && { minGb: storage.Minimum }),
   ...(storage?.Maximum && { maxGb: storage.Maximum }),
   ...(ecpu?.Minimum && { minEcpu: ecpu.Minimum }),
   ...(ecpu?.Maximum && { maxEcpu: ecpu.Maximum }),
 });
 
-const limitsRequestOf = ({ minGb, maxGb, minEcpu, maxEcpu }: Limits = {}): CacheUsageLimits | undefined => {
+const toUsageLimits = ({ minGb, maxGb, minEcpu, maxEcpu }: Limits = {}): CacheUsageLimits | undefined => {
   const limits: CacheUsageLimits = {
     ...((minGb ?? maxGb) && { DataStorage: { Minimum: minGb, Maximum: maxGb, Unit: 'GB' } }),
     ...((minEcpu ?? maxEcpu) && { ECPUPerSecond: { Minimum: minEcpu, Maximum: maxEcpu } }),

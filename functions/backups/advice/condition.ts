@@ -1,34 +1,34 @@
 import type { Region } from '../../contract/region.ts';
-import type { InUse } from '../../contract/restore.ts';
+import type { ClusterInUse } from '../../contract/restore.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
 
-export type Condition = InUse['condition'];
+export type Condition = ClusterInUse['condition'];
 
 /**
  * Classifies why writes fail. A cluster with a lost shard returns CLUSTERDOWN, so that response does not prove that it
  * still has its data.
  */
-export const conditionOf = ({
+export const getClusterCondition = ({
   state,
   refusal,
   where,
-  isRegionSilent,
-}: Pick<CacheAvailability, 'state' | 'refusal' | 'where' | 'isRegionSilent'>): Condition => {
+  isRegionUnresponsive,
+}: Pick<CacheAvailability, 'state' | 'refusal' | 'where' | 'isRegionUnresponsive'>): Condition => {
   if (state === 'served') return 'served';
   if (state === 'unserved' && where === undefined)
     return refusal === undefined || refusal === 'CLUSTERDOWN' ? 'dead' : 'refusing';
-  return isRegionSilent ? 'unseen' : 'unknown';
+  return isRegionUnresponsive ? 'unseen' : 'unknown';
 };
 
 /** Returns the verdict on a Region's cluster, based on a test write. */
-export const inUseOf = (region: Region, availability: CacheAvailability): InUse => {
+export const toInUse = (region: Region, availability: CacheAvailability): ClusterInUse => {
   const { detail, refusal } = availability;
-  const condition = conditionOf(availability);
+  const condition = getClusterCondition(availability);
   return { region, condition, detail, ...(condition === 'refusing' && { refusal }) };
 };
 
 /** A cache that responds still has its data, and any backup would be older. */
-export const hasItsData = (condition: Condition | undefined): boolean =>
+export const stillHasData = (condition: Condition | undefined): boolean =>
   condition === 'served' || condition === 'refusing';
 
 /** Whether a restore may move clients away from a cluster in this condition without confirmation. */

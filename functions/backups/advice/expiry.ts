@@ -1,6 +1,6 @@
 import type { Contents } from '../../contract/backup-run.ts';
 import { intervalMs } from '../../contract/backups.ts';
-import { type Bound, boundAt, isMostlyExpired } from '../contents.ts';
+import { type Bound, getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 
 /** The wording that pages, runs and gdf use for expiring keys in a backup. */
 
@@ -21,11 +21,11 @@ interface Schedule {
  * list.
  */
 export const expiryWarning = (contents: Contents | undefined, { every, isCopy }: Schedule): readonly string[] => {
-  const bound = contents && boundAt(contents, intervalMs(every));
+  const bound = contents && getRemainingKeysBound(contents, intervalMs(every));
   if (!bound || !isMostlyExpired(bound)) return [];
   return [
     `Most keys expire between backups (every: '${every}'). Just before the next backup, a restore recovers ${boundText(bound)}.`,
-    remedyFor(Number(contents.averageTtlMs), isCopy),
+    getRemedy(Number(contents.averageTtlMs), isCopy),
   ];
 };
 
@@ -36,7 +36,7 @@ const intervals: readonly string[] = ['7d', '1d', '12h', '6h', '4h', '2h'];
  * At twice the average TTL, the upper bound is still half of the keys. If all keys have the same TTL, however, none is
  * left by then.
  */
-const remedyFor = (averageTtlMs: number, isCopy: boolean): string => {
+const getRemedy = (averageTtlMs: number, isCopy: boolean): string => {
   const shorter = intervals.find((every) => intervalMs(every) <= averageTtlMs);
   if (shorter) return `To restore more keys, set every to '${shorter}' or less.`;
   const why = "Even the shortest interval, '2h', is longer than the average TTL.";

@@ -18,10 +18,10 @@ export interface CacheOutage {
   readonly used: CallResult<ClusterView | undefined> | undefined;
   readonly isReplaceable: boolean;
   /** The restore target. Undefined if it could not be read. */
-  readonly refuge: Refuge | undefined;
+  readonly refuge: TargetState | undefined;
 }
 
-interface Refuge {
+interface TargetState {
   /** The status of the target cluster, if it exists. */
   readonly status: string | undefined;
   readonly isConfigured: boolean;
@@ -83,7 +83,7 @@ export const isWorthResuming = (
   }: { readonly published: string; readonly refuge: { region: string; status: string | undefined } },
 ): boolean =>
   stopped !== undefined &&
-  !(refuge.region === stopped.region && isDoomed(refuge.status)) &&
+  !(refuge.region === stopped.region && isFailedOrDeleting(refuge.status)) &&
   (!stopped.asked.existing || stopped.region !== published || (refuge.region === published && isUsable(refuge.status)));
 
 /** A stopped restore is obsolete if clients have been moved since it began, by that run or a later one. */
@@ -92,4 +92,4 @@ export const unlessSuperseded = (
   movedAt: string | undefined,
 ): RestoreExecution | undefined => (stopped && movedAt && movedAt > stopped.startedAt ? undefined : stopped);
 
-const isDoomed = (status = ''): boolean => status === 'deleting' || status.endsWith('failed');
+const isFailedOrDeleting = (status = ''): boolean => status === 'deleting' || status.endsWith('failed');

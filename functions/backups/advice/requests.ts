@@ -48,4 +48,4 @@ export const existingRequest = (
  * A caveat for that request's label, for pages that lack the backups and history that the run uses to evaluate the
  * cluster.
  */
-export const mayStop = '(the run stops if it finds a risk, such as stale data or too few keys)';
+export const mayStopCaveat = '(the run stops if it finds a risk, such as stale data or too few keys)';

@@ -5,29 +5,29 @@ import type { Credentials } from '../../contract/touch.ts';
 import type { CallResult } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { isPublicHost } from '../../shared/host.ts';
-import type { Counted } from '../restore/compare-clusters.ts';
-import { versionToAskFor } from '../restore/create-cluster-request.ts';
+import type { CountedCluster } from '../restore/compare-clusters.ts';
+import { toRequestVersion } from '../restore/create-cluster-request.ts';
 import type { Finding } from './findings.ts';
 
-type Answer<Call extends keyof Prerequisites> = CallResult<Awaited<ReturnType<Prerequisites[Call]>>>;
+type ReadResult<Call extends keyof Prerequisites> = CallResult<Awaited<ReturnType<Prerequisites[Call]>>>;
 
 /** The resources read in the Region that restores. A member is undefined if the restore does not need it. */
 export interface Readings {
   readonly login: CallResult<Credentials | undefined>;
-  readonly subnetGroup: Answer<'subnetGroup'> | undefined;
+  readonly subnetGroup: ReadResult<'subnetGroup'> | undefined;
   /** One entry for each configured subnet. */
   readonly subnets?: CallResult<readonly Awaited<ReturnType<Prerequisites['subnet']>>[]> | undefined;
   /** The configured security groups that are not in the subnets' VPC. */
   readonly securityGroups: CallResult<readonly string[]> | undefined;
-  readonly userGroup: Answer<'userGroup'> | undefined;
-  readonly versions: Answer<'versions'> | undefined;
-  readonly parameterGroup: Answer<'familyOf'> | undefined;
-  readonly kmsKey: Answer<'keyState'> | undefined;
-  readonly warmUp?: Answer<'hasFunction'> | undefined;
+  readonly userGroup: ReadResult<'userGroup'> | undefined;
+  readonly versions: ReadResult<'versions'> | undefined;
+  readonly parameterGroup: ReadResult<'familyOf'> | undefined;
+  readonly kmsKey: ReadResult<'keyState'> | undefined;
+  readonly warmUp?: ReadResult<'hasFunction'> | undefined;
 }
 
 /** The details of a restore that are known in advance. */
-export interface Planned {
+export interface PrerequisiteContext {
   readonly region: string;
   readonly access: BackedUpCache['access'];
   readonly settings: Restore;
@@ -40,38 +40,38 @@ export interface Planned {
 type Fault = readonly [detail: string, todo: string] | undefined;
 type PrerequisiteCheck<Subject extends keyof Readings> = (
   value: Extract<Readings[Subject], { outcome: 'answered' }>['value'],
-  facts: Planned & { readonly readings: Readings },
+  facts: PrerequisiteContext & { readonly readings: Readings },
 ) => Fault;
 
-const testShows = 'Run a restore test to check whether it works.';
+const runTestAdvice = 'Run a restore test to check whether it works.';
 
 /**
  * A missing or misconfigured resource would make the restore fail. A resource that could not be read is only
  * `NotChecked`. Pure.
  */
-export const checkPrerequisites = (readings: Readings, planned: Planned): readonly Finding[] => {
+export const checkPrerequisites = (readings: Readings, planned: PrerequisiteContext): readonly Finding[] => {
   const facts = { ...planned, readings };
-  const judge = <T>(
-    [subject, what]: readonly [keyof Readings, string],
+  const evaluate = <T>(
+    [subject, label]: readonly [keyof Readings, string],
     read: CallResult<T> | undefined,
     check: (value: T, known: typeof facts) => Fault,
   ): Finding[] => {
     if (read && read.outcome !== 'answered') {
-      const detail = `${what} could not be read: ${read.detail}`;
-      return [{ reason: 'NotChecked', subject, detail, todo: testShows }];
+      const detail = `${label} could not be read: ${read.detail}`;
+      return [{ reason: 'NotChecked', subject, detail, todo: runTestAdvice }];
     }
     const fault = read && check(read.value, facts);
     return fault ? [{ reason: 'RestoreWouldFail', subject, detail: fault[0], todo: fault[1] }] : [];
   };
   return [
-    ...(unusableSecret(facts) ?? judge(['login', 'The secret'], readings.login, login)),
-    ...judge(['subnetGroup', 'The subnet group'], readings.subnetGroup, subnetGroup),
-    ...judge(['subnets', 'The subnets'], readings.subnets, subnets),
-    ...judge(['securityGroups', 'The security groups'], readings.securityGroups, securityGroups),
-    ...judge(['userGroup', 'The user group'], readings.userGroup, userGroup),
-    ...judge(['versions', 'The engine versions'], readings.versions, versions),
-    ...judge(['parameterGroup', 'The parameter group'], readings.parameterGroup, parameterGroup),
-    ...judge(['kmsKey', 'The KMS key'], readings.kmsKey, kmsKey),
+    ...(unusableSecret(facts) ?? evaluate(['login', 'The secret'], readings.login, login)),
+    ...evaluate(['subnetGroup', 'The subnet group'], readings.subnetGroup, subnetGroup),
+    ...evaluate(['subnets', 'The subnets'], readings.subnets, subnets),
+    ...evaluate(['securityGroups', 'The security groups'], readings.securityGroups, securityGroups),
+    ...evaluate(['userGroup', 'The user group'], readings.userGroup, userGroup),
+    ...evaluate(['versions', 'The engine versions'], readings.versions, versions),
+    ...evaluate(['parameterGroup', 'The parameter group'], readings.parameterGroup, parameterGroup),
+    ...evaluate(['kmsKey', 'The KMS key'], readings.kmsKey, kmsKey),
     ...publicEndpoint(planned),
     ...unusualToken(facts),
     ...warmUpFindings(readings.warmUp, planned),
@@ -98,7 +98,7 @@ const unusableSecret = ({
  * Evaluates the active cluster's response to a Region's secret. If the password is wrong, a restored cluster would get
  * it and reject the password that clients use, or its user group would reject the health check. Pure.
  */
-export const stalePassword = ({ id, count }: Counted, region: string): readonly Finding[] => {
+export const stalePassword = ({ id, count }: CountedCluster, region: string): readonly Finding[] => {
   if (count.outcome === 'answered') return [];
   const subject = 'password';
   if (count.code !== 'WRONGPASS') {
@@ -109,7 +109,7 @@ export const stalePassword = ({ id, count }: Counted, region: string): readonly 
   return [{ reason: 'RestoreWouldFail', subject, detail, todo: storePassword(region) }];
 };
 
-const publicEndpoint = ({ host }: Planned): readonly Finding[] => {
+const publicEndpoint = ({ host }: PrerequisiteContext): readonly Finding[] => {
   if (!isPublicHost(host)) return [];
   const detail =
     'The cache has a public endpoint. A restore creates a cache in a VPC, which clients outside the VPC cannot reach';
@@ -117,7 +117,8 @@ const publicEndpoint = ({ host }: Planned): readonly Finding[] => {
   return [{ reason: 'RestoreWouldFail', subject: 'endpoint', detail, todo }];
 };
 
-const correct = (region: string, setting: keyof Restore): string => `correct restore.${region}.${setting} and deploy.`;
+const fixSetting = (region: string, setting: keyof Restore): string =>
+  `correct restore.${region}.${setting} and deploy.`;
 
 /**
  * Without a user group, the password becomes the cluster's AUTH token, which applies only to the `default` user.
@@ -131,13 +132,14 @@ const login: PrerequisiteCheck<'login'> = (credentials, { region, access, settin
   const { username = 'default', password } = { ...credentials };
   if (username !== 'default')
     return [`The secret specifies the user ${username}, but the restored cluster would have no user group`, todo];
-  const had = manifest?.settings?.userGroup;
-  if (had) return [`The cache has the user group ${had}, but the restored cluster would have none`, todo];
+  const originalUserGroup = manifest?.settings?.userGroup;
+  if (originalUserGroup)
+    return [`The cache has the user group ${originalUserGroup}, but the restored cluster would have none`, todo];
   if (password === undefined) return undefined;
   const store = `Store the AUTH token in the secret in ${region}.`;
   if (password.length < 16 || password.length > 128)
     return ['The password in the secret is not 16 to 128 characters long', store];
-  return neverInToken.test(password)
+  return forbiddenInToken.test(password)
     ? [`The password in the secret contains a character that ElastiCache rejects (it allows ${tokenAlphabet})`, store]
     : undefined;
 };
@@ -146,22 +148,22 @@ const login: PrerequisiteCheck<'login'> = (credentials, { region, access, settin
  * AWS has two rules for AUTH tokens: CreateReplicationGroup allows a few special characters, and ModifyReplicationGroup
  * forbids a few. A token that falls between the two rules may work, so it does not open an incident.
  */
-const neverInToken = /[^ -~]|[/"@%]/;
+const forbiddenInToken = /[^ -~]|[/"@%]/;
 const usualToken = /^[A-Za-z0-9!&#$^<>-]*$/;
 const tokenAlphabet = 'letters, digits and !&#$^<>-';
 
 const unusualToken = ({ readings, settings }: Parameters<PrerequisiteCheck<'login'>>[1]): readonly Finding[] => {
   const password = valueIfAnswered(readings.login)?.password ?? '';
-  if (settings.userGroups || usualToken.test(password) || neverInToken.test(password)) return [];
+  if (settings.userGroups || usualToken.test(password) || forbiddenInToken.test(password)) return [];
   const detail = `ElastiCache may reject a character in the password in the secret (AWS documents only ${tokenAlphabet})`;
-  return [{ reason: 'NotChecked', subject: 'token', detail, todo: testShows }];
+  return [{ reason: 'NotChecked', subject: 'token', detail, todo: runTestAdvice }];
 };
 
 const subnetGroup: PrerequisiteCheck<'subnetGroup'> = (
   group,
   { region, settings: { subnetGroup: name }, manifest },
 ) => {
-  if (!group) return [`${region} has no subnet group ${name}`, `Create it, or ${correct(region, 'subnetGroup')}`];
+  if (!group) return [`${region} has no subnet group ${name}`, `Create it, or ${fixSetting(region, 'subnetGroup')}`];
   return group.zones < 2 && manifest?.replicas
     ? [
         `The subnet group ${name} covers only one Availability Zone, but replicas need two`,
@@ -174,7 +176,7 @@ const subnetGroup: PrerequisiteCheck<'subnetGroup'> = (
 const subnets: PrerequisiteCheck<'subnets'> = (found, { region, settings }) => {
   const ids = [settings.subnets].flat();
   const absent = ids.filter((_, index) => !found[index]);
-  const todo = `Choose two or three subnets in one VPC, each in a different Availability Zone. Then ${correct(region, 'subnets')}`;
+  const todo = `Choose two or three subnets in one VPC, each in a different Availability Zone. Then ${fixSetting(region, 'subnets')}`;
   if (absent.length > 0) return [`${region} has no subnet ${absent.join(' or ')}`, todo];
   if (new Set(found.map((each) => each?.vpc)).size > 1)
     return [`The subnets ${ids.join(', ')} are in different VPCs`, todo];
@@ -185,16 +187,16 @@ const subnets: PrerequisiteCheck<'subnets'> = (found, { region, settings }) => {
   return shared === undefined ? undefined : [`More than one of the subnets ${ids.join(', ')} is in ${shared}`, todo];
 };
 
-const securityGroups: PrerequisiteCheck<'securityGroups'> = (strays, { region, settings }) =>
-  strays.length === 0
+const securityGroups: PrerequisiteCheck<'securityGroups'> = (foreignGroups, { region, settings }) =>
+  foreignGroups.length === 0
     ? undefined
     : [
-        `The VPC of the ${settings.subnets ? 'subnets' : `subnet group ${settings.subnetGroup}`} has no security group ${strays.join(' or ')}`,
-        `Choose security groups in that VPC. Then ${correct(region, 'securityGroups')}`,
+        `The VPC of the ${settings.subnets ? 'subnets' : `subnet group ${settings.subnetGroup}`} has no security group ${foreignGroups.join(' or ')}`,
+        `Choose security groups in that VPC. Then ${fixSetting(region, 'securityGroups')}`,
       ];
 
 const userGroup: PrerequisiteCheck<'userGroup'> = (group, { region, settings: { userGroups: id }, readings }) => {
-  if (!group) return [`${region} has no user group ${id}`, `Create it, or ${correct(region, 'userGroups')}`];
+  if (!group) return [`${region} has no user group ${id}`, `Create it, or ${fixSetting(region, 'userGroups')}`];
   if (group.status !== 'active') return [`The user group ${id} is ${group.status}`, 'Wait until it is active.'];
   const credentials = valueIfAnswered(readings.login);
   const user = credentials && (credentials.username ?? 'default');
@@ -204,38 +206,38 @@ const userGroup: PrerequisiteCheck<'userGroup'> = (group, { region, settings: { 
 };
 
 /** Finds the available engine version that a restore would request. */
-const offered = ({ readings, manifest }: Parameters<PrerequisiteCheck<'versions'>>[1]) =>
+const findOfferedVersion = ({ readings, manifest }: Parameters<PrerequisiteCheck<'versions'>>[1]) =>
   manifest &&
   valueIfAnswered(readings.versions)?.find(
-    ({ version }) => versionToAskFor(version) === versionToAskFor(manifest.engineVersion),
+    ({ version }) => toRequestVersion(version) === toRequestVersion(manifest.engineVersion),
   );
 
 const versions: PrerequisiteCheck<'versions'> = (_, facts) =>
-  !facts.manifest || offered(facts)
+  !facts.manifest || findOfferedVersion(facts)
     ? undefined
     : [
-        `${facts.region} does not offer ${facts.manifest.engine} ${versionToAskFor(facts.manifest.engineVersion)}`,
+        `${facts.region} does not offer ${facts.manifest.engine} ${toRequestVersion(facts.manifest.engineVersion)}`,
         'Upgrade the cache to a version that both Regions offer, and then start a backup.',
       ];
 
 const parameterGroup: PrerequisiteCheck<'parameterGroup'> = (family, facts) => {
   const { region, settings } = facts;
-  const [name, needed] = [settings.parameterGroup, offered(facts)?.family];
+  const [name, needed] = [settings.parameterGroup, findOfferedVersion(facts)?.family];
   if (!family)
-    return [`${region} has no parameter group ${name}`, `Create it, or ${correct(region, 'parameterGroup')}`];
+    return [`${region} has no parameter group ${name}`, `Create it, or ${fixSetting(region, 'parameterGroup')}`];
   return needed === undefined || needed === family
     ? undefined
     : [
         `The parameter group ${name} is for ${family}, but the restored cluster needs ${needed}`,
-        `Create a group for ${needed}. Then ${correct(region, 'parameterGroup')}`,
+        `Create a group for ${needed}. Then ${fixSetting(region, 'parameterGroup')}`,
       ];
 };
 
 const kmsKey: PrerequisiteCheck<'kmsKey'> = (state, { region, settings: { kmsKey: arn } }) => {
-  if (!state) return [`There is no KMS key ${arn}`, `Create a key. Then ${correct(region, 'kmsKey')}`];
+  if (!state) return [`There is no KMS key ${arn}`, `Create a key. Then ${fixSetting(region, 'kmsKey')}`];
   return state === 'Enabled'
     ? undefined
-    : [`The KMS key ${arn} is in the ${state} state`, `Enable it, or ${correct(region, 'kmsKey')}`];
+    : [`The KMS key ${arn} is in the ${state} state`, `Enable it, or ${fixSetting(region, 'kmsKey')}`];
 };
 
 /**
@@ -244,7 +246,7 @@ const kmsKey: PrerequisiteCheck<'kmsKey'> = (state, { region, settings: { kmsKey
  */
 export const warmUpFindings = (
   exists: Readings['warmUp'],
-  { region, settings: { warmUp: arn } }: Pick<Planned, 'region' | 'settings'>,
+  { region, settings: { warmUp: arn } }: Pick<PrerequisiteContext, 'region' | 'settings'>,
 ): readonly Finding[] => {
   const subject = 'warmUp';
   if (!exists || valueIfAnswered(exists)) return [];
@@ -253,7 +255,7 @@ export const warmUpFindings = (
     return [{ reason: 'NotChecked', subject, detail, todo: `Check that ${arn} exists.` }];
   }
   const detail = `The warmUp function ${arn} does not exist in ${region}`;
-  return [{ reason: 'RestoreWouldFail', subject, detail, todo: `Create it, or ${correct(region, subject)}` }];
+  return [{ reason: 'RestoreWouldFail', subject, detail, todo: `Create it, or ${fixSetting(region, subject)}` }];
 };
 
 export const storePassword = (region: string): string => `Store the current password in the secret in ${region}.`;

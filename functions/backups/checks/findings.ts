@@ -1,26 +1,26 @@
 import { advice, gdf, print } from '../../contract/advice.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Deployment } from '../../contract/deployment.ts';
-import type { Standing } from '../../contract/journal.ts';
+import type { ActiveAlert } from '../../contract/journal.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { LastTests, RestoreFinding } from '../../contract/restore-checks.ts';
 import type { restoreFindings } from '../../problems/catalogue.ts';
-import { isBlocking, type Problem, reasonOf } from '../../problems/problem.ts';
-import { ended, sentenceOf } from '../../shared/sentence.ts';
-import { dateOf, dayMs, durationOf, hourMs, minuteMs } from '../../shared/time.ts';
-import { clusterOrder, lostSettings } from '../restore/create-cluster-request.ts';
+import { isBlocking, type Problem, toProblemName } from '../../problems/problem.ts';
+import { toSentence, withFullStop } from '../../shared/sentence.ts';
+import { dayMs, formatDateTime, formatDuration, hourMs, minuteMs } from '../../shared/time.ts';
+import { buildCreateRequest, lostSettings } from '../restore/create-cluster-request.ts';
 
 export type Finding = RestoreFinding & { readonly reason: keyof typeof restoreFindings };
 
 /** Formats a finding as one line. */
-export const describe = ({ detail, todo }: RestoreFinding): string => `${ended(detail)} ${todo}`;
+export const formatRestoreFinding = ({ detail, todo }: RestoreFinding): string => `${withFullStop(detail)} ${todo}`;
 
 /** A warning does not block a restore, but the operator should read it first. */
 export const isWarning = ({ reason }: RestoreFinding): boolean => reason === 'RestoreDiffers';
 
 const provenDays = 90;
 
-interface Tested {
+interface TestContext {
   readonly deployment: Deployment;
   readonly name: string;
   readonly cache: Pick<BackedUpCache, 'home'>;
@@ -32,11 +32,11 @@ interface Tested {
 /** Returns a finding unless a recent test has proven a restore with these settings. */
 export const testFindings = (
   { passed, failed }: LastTests,
-  { deployment, name, cache, region, settings, now }: Tested,
+  { deployment, name, cache, region, settings, now }: TestContext,
 ): readonly Finding[] => {
   const command = print(deployment, gdf(`restore ${name} --test${region === cache.home ? ` --region ${region}` : ''}`));
   if (failed) {
-    const detail = `The restore test on ${dateOf(failed.at)} failed. ${sentenceOf(failed.reason)}`;
+    const detail = `The restore test on ${formatDateTime(failed.at)} failed. ${toSentence(failed.reason)}`;
     return [{ reason: 'RestoreTestFailed', subject: 'test', detail, todo: `Fix the cause, and then run: ${command}` }];
   }
   const untested = (detail: string): Finding[] => [
@@ -58,7 +58,7 @@ export const settingsFindings = (
   place: { readonly cache: BackedUpCache; readonly region: string },
 ): readonly RestoreFinding[] => {
   // No setting depends on the bucket.
-  const order = manifest && clusterOrder({ manifest, bucket: '' }, place);
+  const order = manifest && buildCreateRequest({ manifest, bucket: '' }, place);
   const lost = order ? lostSettings(manifest, order) : [];
   if (lost.length === 0) return [];
   const detail = `A restored cluster would lack these features, which the cache had at its last backup: ${lost.join(', ')}`;
@@ -68,7 +68,7 @@ export const settingsFindings = (
 
 /** Describes when the last test passed and how long it took. */
 export const describePass = (pass: NonNullable<LastTests['passed']>, now: Date): string => {
-  const [age, took] = [now.getTime() - Date.parse(pass.at), pass.rtoSeconds * 1000].map(durationOf);
+  const [age, took] = [now.getTime() - Date.parse(pass.at), pass.rtoSeconds * 1000].map(formatDuration);
   return `passed ${age} ago, in ${took}${pass.isDataProven ? '' : ' (data not proven: too few keys)'}`;
 };
 
@@ -81,7 +81,7 @@ const pageAfterMs = ({ subject }: RestoreFinding): number =>
   ({ testCluster: 2 * hourMs, cluster: dayMs, refuge: hourMs })[subject] ?? 10 * minuteMs;
 
 /** Whether a stored finding has persisted too long to be transient. */
-export const hasLasted = (finding: RestoreFinding, now: Date): boolean =>
+export const hasPersisted = (finding: RestoreFinding, now: Date): boolean =>
   finding.since !== undefined && now.getTime() - Date.parse(finding.since) >= pageAfterMs(finding);
 
 /** Maps a subject to another subject whose read its check depends on. */
@@ -94,7 +94,7 @@ const dependsOn: Readonly<Record<string, string>> = {
 };
 
 /** Returns the findings to store, with their timestamps. A failed read does not resolve an earlier finding. */
-export const followFindings = (
+export const trackFindings = (
   before: readonly RestoreFinding[],
   { found, now }: { readonly found: readonly RestoreFinding[]; readonly now: Date },
 ): RestoreFinding[] => {
@@ -103,13 +103,13 @@ export const followFindings = (
     ({ reason, subject }) =>
       reason !== 'NotChecked' && unread.some((each) => [subject, dependsOn[subject]].includes(each)),
   );
-  const followed = found
+  const tracked = found
     .filter(({ subject }) => !kept.some((each) => each.subject === subject))
     .map((finding) => {
       const old = before.find(({ subject, reason }) => subject === finding.subject && reason === finding.reason);
       return { since: now.toISOString(), ...old, ...finding };
     });
-  return [...followed, ...kept];
+  return [...tracked, ...kept];
 };
 
 /**
@@ -126,14 +126,16 @@ export const untriedPassword = (earlier: readonly RestoreFinding[]): readonly Fi
       todo: `If you have not already done so: ${todo}`,
     }));
 
-export const triedOrEarlier = (tried: readonly Finding[], earlier: readonly RestoreFinding[]): readonly Finding[] =>
-  tried.some(({ reason }) => reason === 'NotChecked') ? untriedPassword(earlier) : tried;
+export const getPasswordFindings = (
+  tried: readonly Finding[],
+  earlier: readonly RestoreFinding[],
+): readonly Finding[] => (tried.some(({ reason }) => reason === 'NotChecked') ? untriedPassword(earlier) : tried);
 
 /**
  * A password that cannot be tested now may have been corrected, so its finding is included only if it was already
  * paged.
  */
-export const pageable = (
+export const listPageableFindings = (
   findings: readonly RestoreFinding[],
   tried: readonly RestoreFinding[],
 ): readonly RestoreFinding[] =>
@@ -142,26 +144,29 @@ export const pageable = (
     : findings;
 
 /** The persistent findings with the same reason, which share one page. */
-export interface Lasting extends Problem {
+export interface PersistentFindings extends Problem {
   readonly findings: readonly RestoreFinding[];
 }
 
-export const lastingOf = (findings: readonly RestoreFinding[], now: Date): readonly Lasting[] =>
+export const groupPersistentFindings = (
+  findings: readonly RestoreFinding[],
+  now: Date,
+): readonly PersistentFindings[] =>
   [
     ...Map.groupBy(
-      findings.filter((each) => hasLasted(each, now)),
-      ({ reason }) => reasonOf(reason),
+      findings.filter((each) => hasPersisted(each, now)),
+      ({ reason }) => toProblemName(reason),
     ),
-  ].map(([reason, same]) => ({ reason, detail: same.map(describe).join(' '), findings: same }));
+  ].map(([reason, same]) => ({ reason, detail: same.map(formatRestoreFinding).join(' '), findings: same }));
 
 /**
  * Rebuilds the notifier's state from the findings' timestamps. Each pass confirms or resolves a finding, so it was last
  * seen one pass ago. A reason is paged again if it has gained a new finding.
  */
-export const standingOf = (
+export const toActiveAlerts = (
   before: readonly RestoreFinding[],
-  { lasting, lastPassAt }: { readonly lasting: readonly Lasting[]; readonly lastPassAt: string },
-): readonly Standing[] =>
+  { lasting, lastPassAt }: { readonly lasting: readonly PersistentFindings[]; readonly lastPassAt: string },
+): readonly ActiveAlert[] =>
   [
     ...Map.groupBy(
       before.filter(({ pagedAt }) => pagedAt),
@@ -177,15 +182,17 @@ export const standingOf = (
  */
 export const withPages = (
   findings: readonly RestoreFinding[],
-  { old, standing, now }: { old: readonly RestoreFinding[]; standing: readonly Standing[]; now: Date },
+  { old, standing, now }: { old: readonly RestoreFinding[]; standing: readonly ActiveAlert[]; now: Date },
 ): RestoreFinding[] => {
-  const entryOf = ({ reason }: RestoreFinding) => standing.find((one) => one.reason === reason);
-  const untold = old.filter((each) => each.pagedAt && entryOf(each) && entryOf(each)?.detail === undefined);
+  const findAlert = ({ reason }: RestoreFinding) => standing.find((one) => one.reason === reason);
+  const pendingResolution = old.filter(
+    (each) => each.pagedAt && findAlert(each) && findAlert(each)?.detail === undefined,
+  );
   const paged = findings.map((each) => {
-    const pagedAt = hasLasted(each, now) ? entryOf(each)?.pagedAt : undefined;
+    const pagedAt = hasPersisted(each, now) ? findAlert(each)?.pagedAt : undefined;
     return pagedAt ? { ...each, pagedAt } : each;
   });
-  return [...untold, ...paged];
+  return [...pendingResolution, ...paged];
 };
 
 export const noBackup = (

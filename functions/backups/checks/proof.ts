@@ -12,15 +12,15 @@ export const unprovenLine = (name: string): string =>
   `${name} is unproven: no restore test has shown that AWS can load its backups`;
 
 /** A test uses the latest backup, and proves nothing if too many of its keys have expired. */
-export const howToProve = (name: string): Advice =>
+export const proofAdvice = (name: string): Advice =>
   advice`Create a backup: ${gdfCommand('backup', name)}. Then test it: ${gdfCommand('restore', name, { test: true })}`;
 
 /** Explains why even repeated passing tests may prove nothing. */
 export const shortLivedLine = 'If the keys expire within minutes, a test will not find any of them.';
 
-export const unproven = (deployment: Deployment, name: string): Finding => ({
+export const unprovenFinding = (deployment: Deployment, name: string): Finding => ({
   reason: 'RestoreUntested',
   subject: 'test',
   detail: unprovenLine(name),
-  todo: print(deployment, howToProve(name)),
+  todo: print(deployment, proofAdvice(name)),
 });

@@ -20,7 +20,7 @@ interface Upgrade extends Readonly<Record<'from' | 'to', Engine>> {
 }
 
 /** Adds to each finding about the new engine that the restore can still fall back, if it can. */
-export const afterUpgrade = (found: readonly Finding[], { from, to, withoutUpgrade }: Upgrade): readonly Finding[] =>
+export const addFallbackNote = (found: readonly Finding[], { from, to, withoutUpgrade }: Upgrade): readonly Finding[] =>
   found.map((finding) =>
     isAboutEngine(finding) && !withoutUpgrade.some(isAboutEngine)
       ? {
@@ -32,5 +32,5 @@ export const afterUpgrade = (found: readonly Finding[], { from, to, withoutUpgra
   );
 
 /** In a dry run, an upgrade finding is only a warning. */
-export const beforeNextBackup = (finding: Finding): Finding =>
+export const downgradeUpgradeFinding = (finding: Finding): Finding =>
   finding.subject === upgradeSubject ? { ...finding, reason: 'RestoreDiffers' } : finding;

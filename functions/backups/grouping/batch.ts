@@ -1,5 +1,5 @@
-import type { Left } from '../watch/cache-pages.ts';
-import type { CacheOutageSeen } from '../watch/outage-seen.ts';
+import type { ClientDeparture } from '../watch/cache-pages.ts';
+import type { ObservedCacheOutage } from '../watch/observed-outage.ts';
 
 /** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident and sends them when it ends. */
 export interface Batch {
@@ -14,12 +14,12 @@ export type Send = (how: { readonly isQuiet: boolean }) => Promise<unknown>;
 export interface DeferredOutage {
   readonly name: string;
   readonly downSince: string;
-  readonly read: () => Promise<CacheOutageSeen>;
+  readonly read: () => Promise<ObservedCacheOutage>;
   /** Set if its page is due. */
   readonly send: Send | undefined;
 }
 
 /** A cache whose clients left this Region while it was unreachable. */
-export interface DeferredMove extends Left {
+export interface DeferredMove extends ClientDeparture {
   readonly send: Send;
 }

@@ -2,7 +2,7 @@ import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Outage } from '../../contract/journal.ts';
 
 /** A cache whose Region is not responding. */
-export interface Unreachable {
+export interface UnreachableCache {
   readonly name: string;
   readonly downSince: string;
   /** Its `ALARM` is due in this pass and does not have its own incident. */
@@ -13,8 +13,8 @@ export interface Unreachable {
  * Returns the open or new incident that covers the due pages. Undefined if no page is due or only one cache is
  * affected. Open incidents have already been acknowledged, so an outage that none of them lists opens a new one.
  */
-export const incidentFor = (
-  caches: readonly Unreachable[],
+export const findGroupedIncident = (
+  caches: readonly UnreachableCache[],
   { open, now }: { readonly open: readonly GroupedIncident[]; readonly now: Date },
 ): GroupedIncident | undefined => {
   const listing = caches
@@ -30,7 +30,7 @@ export const incidentFor = (
   };
 };
 
-interface Current {
+interface CurrentOutages {
   /** Each cache's outage record from the journal. */
   readonly recorded: ReadonlyMap<string, Outage | undefined>;
   /** The caches that this pass could not reach. The journal may have lost an outage and recorded it again. */
@@ -38,7 +38,7 @@ interface Current {
 }
 
 /** An incident is resolved when the last outage that it lists has ended. */
-export const isOver = ({ outages }: GroupedIncident, { recorded, unreachable }: Current): boolean =>
+export const isIncidentResolved = ({ outages }: GroupedIncident, { recorded, unreachable }: CurrentOutages): boolean =>
   Object.entries(outages).every(
     ([name, downSince]) => recorded.get(name)?.downSince !== downSince && !unreachable.includes(name),
   );

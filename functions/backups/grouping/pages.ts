@@ -1,20 +1,20 @@
-import { type Advice, advice, gdf, joined, machineName, stating } from '../../contract/advice.ts';
+import { type Advice, advice, gdf, joined, machineName, withStatement } from '../../contract/advice.ts';
 import type { Contents } from '../../contract/backup-run.ts';
 import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PageCommand } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
-import type { Page, Trouble } from '../../contract/page.ts';
+import type { AlertKey, Page } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { CallResult } from '../../ports.ts';
 import { workflowsLink } from '../../shared/console-link.ts';
-import { durationOf } from '../../shared/time.ts';
+import { formatDuration } from '../../shared/time.ts';
 import { boundText } from '../advice/expiry.ts';
 import type { CacheStep } from '../advice/next-step.ts';
-import { boundAt, isMostlyExpired } from '../contents.ts';
+import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 import { holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
-import type { Left } from '../watch/cache-pages.ts';
+import type { ClientDeparture } from '../watch/cache-pages.ts';
 
 /** The Region that sends the page, and its caches' other Region. */
 export interface RegionPair {
@@ -44,39 +44,42 @@ export const regionDownPage = (pair: RegionPair, { incident, caches, now }: Regi
   const { here, there } = pair;
   const restorable = caches.filter(isRestorable).map(({ name }) => name);
   return {
-    ...ofIncident(pair, incident),
+    ...incidentFields(pair, incident),
     kind: 'began',
     caches: caches.map(({ name }) => name),
     headline: `${here} cannot reach ${there}`,
     clients: { state: 'unknown', isLikelyDown: true, detail: `${here} cannot reach ${there}` },
     todo: advice`To see the next step for each cache, run: ${gdf('status')}`,
     facts: [
-      stating('MayBeCutLink', `If this is a network partition, the caches may still be serving clients in ${there}.`),
-      ...caches.map((cache) => rowOf(cache, { here, now })),
+      withStatement(
+        'MayBeCutLink',
+        `If this is a network partition, the caches may still be serving clients in ${there}.`,
+      ),
+      ...caches.map((cache) => formatCacheRow(cache, { here, now })),
     ],
     ...(restorable.length > 0 && {
       todo: `If your applications are also failing and ${there} does not recover soon, restore the caches in ${here}.`,
       move: { stage: 'offered', from: there, to: here, origin: 'silent' },
       commands: [restoreAll(restorable, here)],
     }),
-    opens: dedupKeyOf(pair, incident),
+    opens: getDedupKey(pair, incident),
   };
 };
 
 /** The page that is sent when none of the listed caches is still in the paged outage. */
-export const regionOverPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
-  ...ofIncident(pair, incident),
+export const regionResolvedPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
+  ...incidentFields(pair, incident),
   kind: 'over',
   caches: Object.keys(incident.outages),
   clients: { state: 'unchecked' },
   summary: `Resolved: the outage of ${Object.keys(incident.outages).join(', ')}.`,
   todo: advice`Check that your applications can write. To see where each cache is now, run: ${gdf('status')}`,
   facts: [],
-  ends: [dedupKeyOf(pair, incident)],
+  ends: [getDedupKey(pair, incident)],
 });
 
 /** The page for a Region that has recovered and found that the clients of several caches were moved in the meantime. */
-export const regionBackPage = (pair: RegionPair, moves: readonly Left[]): Page => {
+export const regionBackPage = (pair: RegionPair, moves: readonly ClientDeparture[]): Page => {
   const { here, there } = pair;
   const returnable = moves.filter(({ cache }) => cache.restore[here]).map(({ name }) => name);
   const dryRun = gdf(`restore ${returnable.join(' ')} --region ${here} --fresh --dry-run`);
@@ -92,28 +95,28 @@ export const regionBackPage = (pair: RegionPair, moves: readonly Left[]): Page =
     move: { stage: 'done', from: here, to: there },
     todo: `Check that your applications in ${here} can write. Then decide whether to move the caches back.`,
     facts: [
-      ...moves.map(keysOf),
+      ...moves.map(formatKeyCounts),
       ...(returnable.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
       `Keys are not copied from the old clusters in ${here}. Before you delete one, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
     ],
     wakes: true,
-    occasion: scoped(pair, moves[0]?.missedAt),
+    occasion: scopeKey(pair, moves[0]?.missedAt),
   };
 };
 
-const ofIncident = ({ here }: RegionPair, { since }: GroupedIncident) =>
+const incidentFields = ({ here }: RegionPair, { since }: GroupedIncident) =>
   ({ datastore: undefined, region: here, outage: since, about }) satisfies Partial<Page>;
 
-const dedupKeyOf = (pair: RegionPair, { since }: GroupedIncident): Trouble => `ALARM/${scoped(pair, since)}`;
+const getDedupKey = (pair: RegionPair, { since }: GroupedIncident): AlertKey => `ALARM/${scopeKey(pair, since)}`;
 
-const scoped = ({ there, deployment }: RegionPair, time: string | undefined): string =>
+const scopeKey = ({ there, deployment }: RegionPair, time: string | undefined): string =>
   [there, time, deployment].filter(Boolean).join('/');
 
 /** If the backups could not be read, the restore will read them again. */
 const isRestorable = ({ step, backup }: ListedCache): boolean =>
   step === 'Restore' && (backup?.outcome !== 'answered' || backup.value !== undefined);
 
-const rowOf = (cache: ListedCache, at: { readonly here: Region; readonly now: Date }): Advice => {
+const formatCacheRow = (cache: ListedCache, at: { readonly here: Region; readonly now: Date }): Advice => {
   const { name, step } = cache;
   if (step === 'AwaitRun') return `${name}: a restore is in progress.`;
   const age = `${name}: ${backupAge(cache, at)}.`;
@@ -124,9 +127,9 @@ const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Regi
   if (backup?.outcome !== 'answered') return 'its backups could not be read';
   if (!backup.value) return `there is no good backup in ${here}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
-  const bound = boundAt(backup.value, ageMs);
+  const bound = getRemainingKeysBound(backup.value, ageMs);
   const left = bound && isMostlyExpired(bound) ? `, and would recover ${boundText(bound)}` : '';
-  return `the backup is ${durationOf(ageMs)} old${left}`;
+  return `the backup is ${formatDuration(ageMs)} old${left}`;
 };
 
 const restoreAll = (caches: readonly string[], region: Region): PageCommand => ({
@@ -143,5 +146,5 @@ const restoreAll = (caches: readonly string[], region: Region): PageCommand => (
   link: workflowsLink(region),
 });
 
-const keysOf = ({ name, left, used }: Left): string =>
+const formatKeyCounts = ({ name, left, used }: ClientDeparture): string =>
   `${name}: ${keysLine(left)} ${keysLine(used)}${holdsFarLess(used, left) ? ` Do not delete ${left.id} yet.` : ''}`;

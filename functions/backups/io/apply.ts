@@ -5,15 +5,15 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { publishParameter } from '../../publication/io/parameter.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
-import { canonical, targetOf } from '../../state/published-parameter.ts';
-import { recordFollowsPage, unreportedMovePage } from '../watch/cache-pages.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { canonicalJson, getTargetHost } from '../../state/published-parameter.ts';
+import { dnsRecordUpdatedPage, unreportedMovePage } from '../watch/cache-pages.ts';
 import type { CacheObservation } from '../watch/observation.ts';
 import type { ParameterPlan } from '../watch/plan-parameter.ts';
-import type { FollowedRecord, PassPlan } from '../watch/plan-pass.ts';
-import { keepLastPublished, readLastPublished } from './notes.ts';
-import { noteMove, pageMove } from './notify.ts';
-import { changeOwnRecord, successorInDns } from './publish.ts';
+import type { DnsSyncResult, PassPlan } from '../watch/plan-pass.ts';
+import { pageMove, recordCutover } from './notify.ts';
+import { changeCacheDnsRecord, findSuccessorInDns } from './publish.ts';
+import { readLastPublished, saveLastPublished } from './records.ts';
 import { readRuns } from './runs.ts';
 
 /** Writes this Region's parameter and its journal record, as planned. */
@@ -26,18 +26,18 @@ export const applyParameter = async (
   if (lost && write) ports.log.warn('the parameter has lost its value', { name, epoch: formatEpoch(lost.epoch) });
   if (write) {
     const { parameter, isLeft } = write;
-    const isNoted = isLeft && (await noteMove(ports, seen));
+    const isRecorded = isLeft && (await recordCutover(ports, seen));
     await publishParameter(ports, { here, datastore: cache, parameter });
-    if (isLeft && !isNoted)
+    if (isLeft && !isRecorded)
       await pageMove(ports, seen, {
         own: seen.own,
-        inUse: clusterNamedBy(cache, parameter),
+        inUse: getPublishedCluster(cache, parameter),
         movedAt: parameter.promotedAt,
       });
   }
   try {
-    const mayNote = note && (!arrivedFrom || (await pageUnreported(ports, seen, { note, left: arrivedFrom })));
-    if (mayNote) await keepLastPublished(ports.journal, note);
+    const mayRecord = note && (!arrivedFrom || (await pageUnreported(ports, seen, { note, left: arrivedFrom })));
+    if (mayRecord) await saveLastPublished(ports.journal, note);
   } catch (error) {
     // A failure here must not hide an outage, and the next pass will retry.
     ports.log.warn('could not record the parameter', { name, reason: String(error) });
@@ -56,8 +56,9 @@ const pageUnreported = async (
   const { here, name } = seen;
   if ((await readRuns(ports.restores, { name, regions: [here] })).length > 0) return false;
   // The run may have ended since this pass began.
-  if (canonical(await readLastPublished(ports.journal, name)) !== canonical(valueIfAnswered(seen.noted))) return false;
-  await ports.pager.page(unreportedMovePage(seen, { left, used: seen.own, endpoint: targetOf(note) }));
+  if (canonicalJson(await readLastPublished(ports.journal, name)) !== canonicalJson(valueIfAnswered(seen.noted)))
+    return false;
+  await ports.pager.page(unreportedMovePage(seen, { left, used: seen.own, endpoint: getTargetHost(note) }));
   return true;
 };
 
@@ -76,17 +77,17 @@ export const repairCopies = async (
 };
 
 /** Points the DNS record to this Region's cluster. After a failure, the next pass retries. Never rejects. */
-export const followRecord = async (
+export const syncDnsRecord = async (
   ports: WatchPorts,
   watched: CacheObservation,
   { name: record, parameter, from, isNews }: NonNullable<PassPlan['record']>,
-): Promise<FollowedRecord> => {
+): Promise<DnsSyncResult> => {
   try {
-    const successor = await successorInDns(ports, watched, parameter);
+    const successor = await findSuccessorInDns(ports, watched, parameter);
     if (successor) return { replaced: `the DNS record has the higher epoch ${formatEpoch(successor)}` };
-    const { outcome } = await changeOwnRecord(ports, watched, parameter);
+    const { outcome } = await changeCacheDnsRecord(ports, watched, parameter);
     if (outcome !== 'changed' || !isNews) return {};
-    await ports.pager.page(recordFollowsPage({ ...watched, record, from, endpoint: targetOf(parameter) }));
+    await ports.pager.page(dnsRecordUpdatedPage({ ...watched, record, from, endpoint: getTargetHost(parameter) }));
     return { hasFollowed: true };
   } catch (failure) {
     ports.log.warn('the DNS record could not be changed', { name: watched.name, reason: String(failure) });

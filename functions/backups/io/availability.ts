@@ -1,19 +1,19 @@
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import { whoCanWrite } from '../../health/availability.ts';
+import { evaluateAvailability } from '../../health/availability.ts';
 import type { Ports } from '../../ports.ts';
-import { dnsClientsOf } from '../../publication/dns-clients.ts';
+import { dnsClientsFromLookups } from '../../publication/dns-clients.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { isLoginRefusal } from '../../shared/redis-errors.ts';
+import { isAuthError } from '../../shared/redis-errors.ts';
 import { checkPublished } from '../../state/io/check-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
-import { targetOf } from '../../state/published-parameter.ts';
-import type { CacheHere } from '../catalog.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getTargetHost } from '../../state/published-parameter.ts';
+import type { LocalCache } from '../catalog.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
-import { signsOfCache } from '../watch/signs.ts';
-import { loggingInTo } from './touch-cluster.ts';
+import { getCacheSignals } from '../watch/signals.ts';
+import { withClusterCredentials } from './touch-cluster.ts';
 
-export interface Published extends CacheHere {
+export interface PublishedCache extends LocalCache {
   readonly parameter: PublishedEndpoint;
   /** Store the cluster's address, for use when its Region is not responding. */
   readonly remember?: boolean;
@@ -25,32 +25,41 @@ export interface Published extends CacheHere {
  */
 export const cacheAvailability = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
-  { here, name, cache, parameter, remember = false }: Published,
+  { here, name, cache, parameter, remember = false }: PublishedCache,
 ): Promise<CacheAvailability> => {
-  const there = parameter.primaryRegion;
+  const clusterRegion = parameter.primaryRegion;
   const resolve = cache.dns === 'none' ? undefined : [cache.dns.record];
-  const named = clusterNamedBy(cache, parameter);
-  const [cluster, login] = [ports.topology.readMember(there, named.id), loggingInTo(ports, named)];
+  const publishedCluster = getPublishedCluster(cache, parameter);
+  const [cluster, login] = [
+    ports.topology.readMember(clusterRegion, publishedCluster.id),
+    withClusterCredentials(ports, publishedCluster),
+  ];
   const checked = await checkPublished(ports, { name, datastore: cache, parameter, member: cluster, remember });
-  const order = { here, name, datastore: cache, parameter: checked };
-  const [touched, member] = await Promise.all([touchCaches(login, { ...order, ...(resolve && { resolve }) }), cluster]);
-  const answer = valueIfAnswered(touched);
+  const touchRequest = { here, name, datastore: cache, parameter: checked };
+  const [touched, member] = await Promise.all([
+    touchCaches(login, { ...touchRequest, ...(resolve && { resolve }) }),
+    cluster,
+  ]);
+  const response = valueIfAnswered(touched);
   // From another Region, a broken network path looks like a dead cache or shard. The cache's own Region can tell them
   // apart.
-  const { wrote, refusal, delegatedTo } = { ...answer?.remote };
-  const isAsked = there !== here && wrote === false && refusal === undefined && delegatedTo === undefined;
-  const theirs = isAsked ? valueIfAnswered(await touchCaches(login, { ...order, delegate: true }))?.remote : undefined;
-  const write = theirs && theirs.reach !== 'unknown' ? theirs : answer?.remote;
-  const signs = signsOfCache({ here, there, write, member });
+  const { wrote, refusal, delegatedTo } = { ...response?.remote };
+  const shouldDelegate =
+    clusterRegion !== here && wrote === false && refusal === undefined && delegatedTo === undefined;
+  const delegated = shouldDelegate
+    ? valueIfAnswered(await touchCaches(login, { ...touchRequest, delegate: true }))?.remote
+    : undefined;
+  const write = delegated && delegated.reach !== 'unknown' ? delegated : response?.remote;
+  const signs = getCacheSignals({ here, there: clusterRegion, write, member });
   // Pages recommend pointing clients to this endpoint, so ElastiCache must have reported it.
-  const resolved = checked.doubt === undefined ? (answer?.names ?? []) : [];
-  const dns = dnsClientsOf(cache, { resolved, endpoint: targetOf(parameter) });
+  const resolved = checked.doubt === undefined ? (response?.names ?? []) : [];
+  const dns = dnsClientsFromLookups(cache, { resolved, endpoint: getTargetHost(parameter) });
   return {
-    ...whoCanWrite({ ...signs, dns }),
-    isRegionSilent: member.outcome === 'dark' && write?.reach !== 'alive',
-    isLoginRefused: isLoginRefusal(write?.refusal),
+    ...evaluateAvailability({ ...signs, dns }),
+    isRegionUnresponsive: member.outcome === 'dark' && write?.reach !== 'alive',
+    isAuthRejected: isAuthError(write?.refusal),
     hasLivingShard:
       write?.unwritable !== undefined && write.unwritable.length < (valueIfAnswered(member)?.shards.length ?? 0),
-    name: answer?.names?.[0],
+    name: response?.names?.[0],
   };
 };

@@ -1,13 +1,13 @@
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
-import { whyFailed } from '../../shared/redis-errors.ts';
+import { describeCommandFailure } from '../../shared/redis-errors.ts';
 import { localTarget } from '../../state/targets.ts';
-import type { CacheHere } from '../catalog.ts';
+import type { LocalCache } from '../catalog.ts';
 import { isAbsent } from '../parameter/trust.ts';
-import type { Counted, Move } from '../restore/compare-clusters.ts';
+import type { CountedCluster, Move } from '../restore/compare-clusters.ts';
 
-interface Counting extends CacheHere {
+interface CountInput extends LocalCache {
   /** Also attempt a write, because clients may be moved to this cluster and may have left it because it was full. */
   readonly canary?: boolean;
 }
@@ -18,13 +18,13 @@ interface Counting extends CacheHere {
  */
 export const countKeys = async (
   { functions, secrets, topology }: Pick<Ports, 'functions' | 'secrets' | 'topology'>,
-  { here, name, cache, canary = false }: Counting,
+  { here, name, cache, canary = false }: CountInput,
   { region, id }: Cluster,
-): Promise<Counted> => {
-  const uncounted = (detail: string): Counted => ({ region, id, count: { outcome: 'unknown', detail } });
-  const silent = uncounted(`${region} is not responding`);
+): Promise<CountedCluster> => {
+  const uncounted = (detail: string): CountedCluster => ({ region, id, count: { outcome: 'unknown', detail } });
+  const unresponsive = uncounted(`${region} is not responding`);
   const member = await topology.readMember(region, id);
-  if (member.outcome === 'dark') return silent;
+  if (member.outcome === 'dark') return unresponsive;
   if (member.outcome !== 'answered') return uncounted(isAbsent(member) ? 'the cluster does not exist' : member.detail);
   const touched = await attempt(async () => {
     const target = localTarget(member.value, {
@@ -34,7 +34,7 @@ export const countKeys = async (
     const request = { datastore: name, ...(target && { local: { target, beat: false, canary } }) };
     return functions.touch(name, request, region === here ? undefined : region);
   });
-  if (touched.outcome !== 'answered') return touched.outcome === 'dark' ? silent : uncounted(touched.detail);
+  if (touched.outcome !== 'answered') return touched.outcome === 'dark' ? unresponsive : uncounted(touched.detail);
   const { shards = [], refusal, detail } = { ...touched.value.local };
   const counts = shards.flatMap(({ keys }) => keys ?? []);
   if (counts.length > 0 && counts.length === shards.length) {
@@ -48,14 +48,18 @@ export const countKeys = async (
     : {
         region,
         id,
-        count: { outcome: 'refused', code, detail: `the cluster returns ${whyFailed({ refusal: code, detail })}` },
+        count: {
+          outcome: 'refused',
+          code,
+          detail: `the cluster returns ${describeCommandFailure({ refusal: code, detail })}`,
+        },
       };
 };
 
 /** Counts the keys in both clusters of a cutover. */
 export const countBoth = async (
   ports: Parameters<typeof countKeys>[0],
-  subject: CacheHere,
+  subject: LocalCache,
   move: Readonly<Record<'from' | 'to', Cluster>>,
 ): Promise<Pick<Move, 'from' | 'to'>> => {
   const [to, from] = await Promise.all([

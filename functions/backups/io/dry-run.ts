@@ -1,20 +1,27 @@
-import { isTestedIn, spareIn } from '../../contract/backup-clusters.ts';
+import { getSpareId, isTestedInRegion } from '../../contract/backup-clusters.ts';
 import type { Manifest } from '../../contract/manifest.ts';
-import type { Restoration } from '../../contract/restore.ts';
+import type { OpenedRestore } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
-import { ended } from '../../shared/sentence.ts';
-import { clusterNamedBy, firstIn } from '../../state/named-cluster.ts';
-import { describe, describePass, type Finding, isWarning, testFindings, triedOrEarlier } from '../checks/findings.ts';
-import { beforeNextBackup } from '../checks/upgrade.ts';
-import { readLastCheck, settingsHash } from './notes.ts';
+import { withFullStop } from '../../shared/sentence.ts';
+import { getFirstCluster, getPublishedCluster } from '../../state/named-cluster.ts';
+import {
+  describePass,
+  type Finding,
+  formatRestoreFinding,
+  getPasswordFindings,
+  isWarning,
+  testFindings,
+} from '../checks/findings.ts';
+import { downgradeUpgradeFinding } from '../checks/upgrade.ts';
 import type { RestoreObservation, RestorePorts } from './observe-restore.ts';
-import { findObstacles, tryPassword } from './read-prerequisites.ts';
-import { findDnsObstacle, findNewerBackup } from './read-warnings.ts';
+import { findRestoreBlockers, tryPassword } from './read-prerequisites.ts';
+import { checkDnsUpdatable, findNewerBackup } from './read-warnings.ts';
+import { readLastCheck, settingsHash } from './records.ts';
 
-interface Planned extends RestoreObservation {
-  readonly restoration: Restoration;
+interface DryRunInput extends RestoreObservation {
+  readonly restoration: OpenedRestore;
   /** The backup whose settings the cluster will get. */
   readonly manifest: Manifest | undefined;
 }
@@ -23,26 +30,30 @@ interface Planned extends RestoreObservation {
  * Adds a dry run's findings. A real run skips these checks, because a false finding must not stop it and ElastiCache
  * rejects anything that it cannot do.
  */
-export const withFindings = async (ports: RestorePorts, settings: Settings, planned: Planned): Promise<Restoration> => {
+export const withFindings = async (
+  ports: RestorePorts,
+  settings: Settings,
+  planned: DryRunInput,
+): Promise<OpenedRestore> => {
   const { restoration, subject } = planned;
   const { existing, obstacles, notes, lastPass, findings = [] } = restoration;
   if (!existing && !subject.cache.restore[subject.here]) return restoration;
   const now = ports.clock.now();
-  const [warned, checked] = await Promise.all([
+  const [warnings, checked] = await Promise.all([
     findWarnings(ports, settings, planned),
     existing ? [] : checkResources(ports, planned),
   ]);
-  const found = [...warned, ...checked];
+  const found = [...warnings, ...checked];
   const untested = existing ? [] : findUntested(settings, planned);
   return {
     ...restoration,
     findings: [...findings, ...found, ...untested],
-    obstacles: [...obstacles, ...found.filter(isBlocking).map(describe)],
+    obstacles: [...obstacles, ...found.filter(isBlocking).map(formatRestoreFinding)],
     notes: [
-      ...found.filter(isWarning).map(describe),
+      ...found.filter(isWarning).map(formatRestoreFinding),
       ...notes,
       ...found.filter(({ reason }) => reason === 'NotChecked').map(({ detail }) => `Unknown: ${detail}`),
-      ...untested.map(({ reason, detail }) => `${reason}: ${ended(detail)}`),
+      ...untested.map(({ reason, detail }) => `${reason}: ${withFullStop(detail)}`),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],
   };
@@ -51,27 +62,27 @@ export const withFindings = async (ports: RestorePorts, settings: Settings, plan
 const findWarnings = async (
   ports: RestorePorts,
   settings: Settings,
-  { restoration, subject, clients, facts }: Planned,
+  { restoration, subject, clients, facts }: DryRunInput,
 ): Promise<readonly Finding[]> => {
   const { test, existing, backup, empty } = restoration;
   if (test) return [];
   const planned = { ...subject, parameter: clients?.parameter };
-  const takesNewest = !existing && !empty && backup === undefined && clients?.inUse.condition !== 'unseen';
+  const usesLatest = !existing && !empty && backup === undefined && clients?.inUse.condition !== 'unseen';
   const found = await Promise.all([
-    takesNewest ? findNewerBackup(ports, settings, { ...planned, found: facts.found }) : [],
-    clients ? findDnsObstacle(ports, planned) : [],
+    usesLatest ? findNewerBackup(ports, settings, { ...planned, found: facts.found }) : [],
+    clients ? checkDnsUpdatable(ports, planned) : [],
   ]);
   return found.flat();
 };
 
-const checkResources = async (ports: RestorePorts, { manifest, subject, clients, facts }: Planned) => {
+const checkResources = async (ports: RestorePorts, { manifest, subject, clients, facts }: DryRunInput) => {
   const { here: region, name, cache } = subject;
   const settings = cache.restore[region];
-  const inUse = clients?.parameter ? clusterNamedBy(cache, clients.parameter) : firstIn(cache, cache.home);
+  const inUse = clients?.parameter ? getPublishedCluster(cache, clients.parameter) : getFirstCluster(cache, cache.home);
   const host = clients?.parameter?.configuration;
   const [read, password, last] = await Promise.all([
     settings
-      ? findObstacles(ports, {
+      ? findRestoreBlockers(ports, {
           name,
           region,
           access: cache.access,
@@ -84,12 +95,12 @@ const checkResources = async (ports: RestorePorts, { manifest, subject, clients,
     tryPassword(ports, subject, inUse),
     attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
   ]);
-  return [...read.map(beforeNextBackup), ...triedOrEarlier(password, last?.findings ?? [])];
+  return [...read.map(downgradeUpgradeFinding), ...getPasswordFindings(password, last?.findings ?? [])];
 };
 
-const findUntested = ({ config }: Settings, { subject, clients, tests, facts }: Planned): readonly Finding[] => {
+const findUntested = ({ config }: Settings, { subject, clients, tests, facts }: DryRunInput): readonly Finding[] => {
   const { here: region, name, cache } = subject;
-  const wouldRestore = clients?.parameter?.primaryRegion !== region || spareIn(cache, region) !== undefined;
+  const wouldRestore = clients?.parameter?.primaryRegion !== region || getSpareId(cache, region) !== undefined;
   const tested = { deployment: config, name, cache, region, settings: settingsHash(cache, region), now: facts.now };
-  return tests && isTestedIn(cache, region) && wouldRestore ? testFindings(tests, tested) : [];
+  return tests && isTestedInRegion(cache, region) && wouldRestore ? testFindings(tests, tested) : [];
 };

@@ -1,68 +1,72 @@
 import type { BackupPorts, ObjectView } from '../../backup-ports.ts';
-import { idsIn, spareIn } from '../../contract/backup-clusters.ts';
-import { namesIn } from '../../contract/deployment.ts';
-import { type Held, restoresKey, type UsedRestore, UsedRestores } from '../../contract/lineage.ts';
+import { clusterIdsInRegion, getSpareId } from '../../contract/backup-clusters.ts';
+import { deploymentNames } from '../../contract/deployment.ts';
+import { type ClusterRecord, restoresKey, type UsedRestore, UsedRestores } from '../../contract/lineage.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { Restoration, RestoreState } from '../../contract/restore.ts';
+import type { OpenedRestore, RestoreState } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { changeHeld } from '../../state/io/held.ts';
-import { type CacheHere, clusterOfRun } from '../catalog.ts';
-import { clusterOf, isSame } from '../clusters.ts';
-import { subjectOf } from '../subject.ts';
-import { afterMove, restoredBy, whileReplaced } from '../watch/held.ts';
-import { holderOf } from './notes.ts';
+import { updateClusterRecord } from '../../state/io/cluster-record.ts';
+import { getRunClusterId, type LocalCache } from '../catalog.ts';
+import { isSameCluster, toCluster } from '../clusters.ts';
+import { getBackedUpEntry } from '../subject.ts';
+import { applyCutover, applyReplacement, toRestoredRecord } from '../watch/cluster-record.ts';
+import { toClusterHolder } from './records.ts';
 
 /**
  * A restored cluster is recorded in the journal when it is requested, and again when clients move to it. The record
  * then moves to the bucket, so that both Regions know which backups were skipped.
  */
 
-type Used = Pick<BackupPorts, 'journal' | 'objects'>;
+type LineagePorts = Pick<BackupPorts, 'journal' | 'objects'>;
 
 /**
  * Before a run requests its cluster, clears the record that clients used an earlier cluster with the same ID. The run
  * may die before it can record anything else. Never rejects.
  */
-export const forgetPredecessor = async (ports: Noting, settings: Settings, restore: Restoration): Promise<void> => {
-  const { cache } = subjectOf(settings, restore.cache);
-  const made = { region: settings.region, id: clusterOfRun(settings, restore) };
-  const isInUse = isSame(restore.inUse && clusterOf(cache, restore.inUse), made);
-  await noteOnCluster(ports, { settings, restore }, (held) => whileReplaced(held, { isInUse, isDeleting: true }));
+export const forgetPredecessor = async (
+  ports: RecordPorts,
+  settings: Settings,
+  restore: OpenedRestore,
+): Promise<void> => {
+  const { cache } = getBackedUpEntry(settings, restore.cache);
+  const created = { region: settings.region, id: getRunClusterId(settings, restore) };
+  const isInUse = isSameCluster(restore.inUse && toCluster(cache, restore.inUse), created);
+  await updateRunCluster(ports, { settings, restore }, (held) => applyReplacement(held, { isInUse, isDeleting: true }));
 };
 
 /** Records that a run is creating its cluster. Never rejects. */
-export const noteCreation = (ports: Noting, settings: Settings, restore: Restoration): Promise<void> =>
-  noteOnCluster(ports, { settings, restore }, (held) => ({ ...held, restored: restoredBy(restore) }));
+export const recordClusterCreation = (ports: RecordPorts, settings: Settings, restore: OpenedRestore): Promise<void> =>
+  updateRunCluster(ports, { settings, restore }, (held) => ({ ...held, restored: toRestoredRecord(restore) }));
 
-type Noting = Pick<BackupPorts, 'journal' | 'log'>;
+type RecordPorts = Pick<BackupPorts, 'journal' | 'log'>;
 
 /** A restore does not depend on the journal, so a failure is only logged. */
-const noteOnCluster = async (
-  { journal, log }: Noting,
-  { settings, restore }: { readonly settings: Settings; readonly restore: Restoration },
-  change: (held: Held) => Held,
+const updateRunCluster = async (
+  { journal, log }: RecordPorts,
+  { settings, restore }: { readonly settings: Settings; readonly restore: OpenedRestore },
+  change: (held: ClusterRecord) => ClusterRecord,
 ): Promise<void> => {
-  const subject = subjectOf(settings, restore.cache);
-  if (!restoredBy(restore) || subject.kind === 'copy') return;
+  const subject = getBackedUpEntry(settings, restore.cache);
+  if (!toRestoredRecord(restore) || subject.kind === 'copy') return;
   try {
-    await changeHeld(journal, holderOf(subject, clusterOfRun(settings, restore)), change);
+    await updateClusterRecord(journal, toClusterHolder(subject, getRunClusterId(settings, restore)), change);
   } catch (error) {
     log.warn('could not record the restored cluster', { name: subject.name, reason: String(error) });
   }
 };
 
 /** Records that a run has moved clients to its cluster. Works even if either the journal or S3 fails. Idempotent. */
-export const noteArrival = async (
-  ports: Used & Pick<BackupPorts, 'clock'>,
+export const recordClientArrival = async (
+  ports: LineagePorts & Pick<BackupPorts, 'clock'>,
   settings: Settings,
   { restore, published }: RestoreState,
 ): Promise<void> => {
-  const subject = subjectOf(settings, restore.cache);
-  const movedAt = movedAtOf(subject, published?.record);
-  const moved = (held: Held) => afterMove(held, { restore, movedAt, now: ports.clock.now() });
+  const subject = getBackedUpEntry(settings, restore.cache);
+  const movedAt = getMovedAt(subject, published?.record);
+  const moved = (held: ClusterRecord) => applyCutover(held, { restore, movedAt, now: ports.clock.now() });
   try {
-    await changeHeld(ports.journal, holderOf(subject, clusterOfRun(settings, restore)), moved);
+    await updateClusterRecord(ports.journal, toClusterHolder(subject, getRunClusterId(settings, restore)), moved);
   } catch (error) {
     await share(ports, settings, { cache: restore.cache, held: moved({ shards: [] }) });
     throw error;
@@ -71,30 +75,32 @@ export const noteArrival = async (
 };
 
 /** Derives `Arrival.movedAt` from the parameter that points to a cluster in this Region. */
-export const movedAtOf = ({ here, cache }: CacheHere, parameter: PublishedEndpoint | undefined): string | undefined =>
-  spareIn(cache, here) && parameter?.promotedAt;
+export const getMovedAt = ({ here, cache }: LocalCache, parameter: PublishedEndpoint | undefined): string | undefined =>
+  getSpareId(cache, here) && parameter?.promotedAt;
 
 /**
  * Moves the records of restored clusters to the bucket once clients use them, which can happen even if the run died.
  */
-export const shareRestore = async (ports: Used, settings: Settings, cache: string): Promise<void> => {
-  const subject = subjectOf(settings, cache);
+export const shareRestore = async (ports: LineagePorts, settings: Settings, cache: string): Promise<void> => {
+  const subject = getBackedUpEntry(settings, cache);
   // Sequential, because each iteration rewrites the same file.
-  for (const id of idsIn(subject.cache, subject.here))
-    await changeHeld(ports.journal, holderOf(subject, id), (held) => share(ports, settings, { cache, held }));
+  for (const id of clusterIdsInRegion(subject.cache, subject.here))
+    await updateClusterRecord(ports.journal, toClusterHolder(subject, id), (held) =>
+      share(ports, settings, { cache, held }),
+    );
 };
 
 const maxRestores = 100;
 
 /** Returns the part of the record that stays in the journal. */
 const share = async (
-  { objects }: Used,
+  { objects }: LineagePorts,
   { config, region }: Settings,
-  { cache, held }: { readonly cache: string; readonly held: Held },
-): Promise<Held> => {
+  { cache, held }: { readonly cache: string; readonly held: ClusterRecord },
+): Promise<ClusterRecord> => {
   const { restored, ...rest } = held;
   if (restored?.usedAt === undefined) return held;
-  const [bucket, key] = [namesIn(config).backupBucket(region), restoresKey(cache)];
+  const [bucket, key] = [deploymentNames(config).backupBucket(region), restoresKey(cache)];
   const known = await readUsedRestores({ objects }, { bucket, cache, listed: await objects.list(bucket, key) });
   if (!known.some(({ openedAt }) => openedAt === restored.openedAt))
     await objects.write(bucket, key, JSON.stringify([...known, restored].slice(-maxRestores)));

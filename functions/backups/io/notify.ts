@@ -1,35 +1,35 @@
 import type { WatchPorts } from '../../backup-ports.ts';
-import { type Cluster, spareIn } from '../../contract/backup-clusters.ts';
+import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Region } from '../../contract/region.ts';
 import { openIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
-import { notePaged } from '../../paging/outage-log.ts';
+import { recordOutagePage } from '../../paging/outage-log.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { firstIn } from '../../state/named-cluster.ts';
+import { getFirstCluster } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { conditionOf } from '../advice/condition.ts';
+import { getClusterCondition } from '../advice/condition.ts';
 import { unlessSuperseded } from '../advice/next-step.ts';
-import { abroadOf, chooseRefuge, isFree, refugesOf } from '../advice/refuges.ts';
-import { type CacheHere, isUsable } from '../catalog.ts';
-import { lastingObstacles, refugeOf } from '../checks/refuge.ts';
-import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
-import { isSame } from '../clusters.ts';
+import { chooseRestoreTarget, isFree, listRecoveryClusters, listRestoreTargets } from '../advice/restore-targets.ts';
+import { isUsable, type LocalCache } from '../catalog.ts';
+import { getRecoveryRegion, listPersistentBlockers } from '../checks/recovery-region.ts';
+import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
+import { isSameCluster } from '../clusters.ts';
 import type { Batch, Send } from '../grouping/batch.ts';
-import { cacheFollowsPage, type Left } from '../watch/cache-pages.ts';
+import { type ClientDeparture, cacheMovedPage } from '../watch/cache-pages.ts';
+import type { ObservedCacheOutage, RecoveryOptions } from '../watch/observed-outage.ts';
 import { cacheDownPage, cacheUpPage } from '../watch/outage-pages.ts';
-import type { CacheOutageSeen, WaysOut } from '../watch/outage-seen.ts';
-import { mayBePaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
+import { mayHaveBeenPaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
 import { countBoth, countKeys } from './count-keys.ts';
-import { readLastCheck } from './notes.ts';
 import { readBackups } from './read-backups.ts';
+import { readLastCheck } from './records.ts';
 import { readRunOrStopped } from './runs.ts';
 
-export interface Watched extends CacheHere {
+export interface WatchedCache extends LocalCache {
   readonly config: Config;
   /** When the pass began, as Unix time in milliseconds. */
   readonly beganAt: number;
@@ -37,10 +37,10 @@ export interface Watched extends CacheHere {
   readonly batch?: Batch | undefined;
 }
 
-type Checked = Pick<CacheOutageSeen, 'availability' | 'inUse' | 'hasDoubt'>;
+type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'>;
 
 /** Clients have moved from this Region's cluster, `own`, to a cluster in the other Region. */
-interface Leaving {
+interface Departure {
   readonly own: Cluster;
   readonly inUse: Cluster;
   /** When the other Region published that cluster. */
@@ -56,8 +56,8 @@ const followsWithinMs = 1.5 * minuteMs;
  */
 export const pageAvailability = async (
   ports: WatchPorts,
-  watched: Watched,
-  { own, movedAt, ...checked }: Checked & Pick<Leaving, 'own' | 'movedAt'>,
+  watched: WatchedCache,
+  { own, movedAt, ...checked }: CheckResult & Pick<Departure, 'own' | 'movedAt'>,
 ): Promise<void> => {
   const { here, name, cache, beganAt } = watched;
   const { availability, inUse } = checked;
@@ -65,21 +65,22 @@ export const pageAvailability = async (
   const { outage: from } = await ports.journal.readIncident(name);
   if (from?.replaced === here && published !== here)
     return await pageMoveOnce(ports, watched, { own, inUse, movedAt, from });
-  const regions = availability.isRegionSilent ? [here] : Object.keys(cache.replicationGroups);
+  const regions = availability.isRegionUnresponsive ? [here] : Object.keys(cache.replicationGroups);
   const { run, stopped } = from?.downSince ? await readRunOrStopped(ports.restores, { name, regions }) : {};
   const runs = { run, stopped: unlessSuperseded(stopped, movedAt) };
   const now = ports.clock.now();
   const { to, page } = planOutage(from, { here, published, availability, ...runs, beganAt, now: now.getTime() });
-  const isNoted = to === from || (await ports.journal.changeOutage(name, { from, to }));
-  if (isNoted) await pageOutage(ports, { ...watched, ...checked, ...runs, now }, { to, page, movedAt });
-  if (isNoted && !to?.downSince && from && mayBePaged(from, now.getTime())) await resolveUnrecorded(ports, watched);
+  const isRecorded = to === from || (await ports.journal.changeOutage(name, { from, to }));
+  if (isRecorded) await pageOutage(ports, { ...watched, ...checked, ...runs, now }, { to, page, movedAt });
+  if (isRecorded && !to?.downSince && from && mayHaveBeenPaged(from, now.getTime()))
+    await resolveUnrecorded(ports, watched);
   // This Region cannot check its own cache. The error triggers the `caches-unwatched` alarm, which pages the on-call
   // engineer.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
 };
 
 /** An incident left open would suppress the next outage's page. Never rejects. */
-const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: CacheHere): Promise<unknown> =>
+const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: LocalCache): Promise<unknown> =>
   attempt(() =>
     pager.resolve({
       kind: 'over',
@@ -96,28 +97,28 @@ const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: CacheHere): Pr
 /** Sends the due page, or defers it to the batch if the cache's Region is not responding. */
 const pageOutage = async (
   ports: WatchPorts,
-  facts: Watched & Omit<CacheOutageSeen, 'outage'>,
-  { to, page, movedAt }: OutagePlan & Pick<Leaving, 'movedAt'>,
+  facts: WatchedCache & Omit<ObservedCacheOutage, 'outage'>,
+  { to, page, movedAt }: OutagePlan & Pick<Departure, 'movedAt'>,
 ): Promise<void> => {
   const { here, name, inUse, availability, batch } = facts;
-  const readWays = async (): Promise<WaysOut> => {
+  const readOptions = async (): Promise<RecoveryOptions> => {
     const backup = page?.topic === 'over' ? undefined : readLastGood(ports, { ...facts, movedAt });
     return { ...(await readClusters(ports, facts)), backup: await backup };
   };
-  const ways = page && (await readWays());
-  const pageOf = page?.topic === 'over' ? cacheUpPage : cacheDownPage;
+  const options = page && (await readOptions());
+  const buildPage = page?.topic === 'over' ? cacheUpPage : cacheDownPage;
   const send: Send | undefined =
     page &&
     (({ isQuiet }) =>
       pageOnce(ports, {
         datastore: name,
         ...page,
-        page: (outage) => ({ ...pageOf({ ...facts, ...ways, outage }), ...(isQuiet && { wakes: false }) }),
+        page: (outage) => ({ ...buildPage({ ...facts, ...options, outage }), ...(isQuiet && { wakes: false }) }),
       }));
-  if (batch && to?.downSince && inUse.region !== here && availability.isRegionSilent) {
+  if (batch && to?.downSince && inUse.region !== here && availability.isRegionUnresponsive) {
     // A stopped restore concerns only this cache, so its page is not deferred.
-    const isDeferred = !page?.wakesAgain && openIncidents(to).length === 0;
-    const read = async () => ({ ...facts, ...(ways ?? (await readWays())), outage: to.since });
+    const isDeferred = !page?.opensNewIncident && openIncidents(to).length === 0;
+    const read = async () => ({ ...facts, ...(options ?? (await readOptions())), outage: to.since });
     batch.outages.push({ name, downSince: to.downSince, read, send: isDeferred ? send : undefined });
     if (isDeferred) return;
   }
@@ -130,15 +131,20 @@ const pageOutage = async (
  */
 export const pageWithoutParameter = async (
   ports: WatchPorts,
-  { published, ...watched }: Watched & { readonly published: ReadonlyMap<Region, PublishedResult> },
+  { published, ...watched }: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
 ): Promise<void> => {
   const { here, cache } = watched;
-  const there = refugeOf(cache, here);
-  if (published.get(there)?.outcome !== 'dark') return;
-  const isRegionSilent = (await ports.topology.readMember(there, groupIdIn(cache, there))).outcome === 'dark';
-  const detail = `${here} has no parameter and cannot reach ${there}`;
-  const availability = { state: 'unknown', detail, isRegionSilent, isLoginRefused: false } as const;
-  await pageAvailability(ports, watched, { availability, inUse: firstIn(cache, there), own: firstIn(cache, here) });
+  const otherRegion = getRecoveryRegion(cache, here);
+  if (published.get(otherRegion)?.outcome !== 'dark') return;
+  const isRegionUnresponsive =
+    (await ports.topology.readMember(otherRegion, getReplicationGroupId(cache, otherRegion))).outcome === 'dark';
+  const detail = `${here} has no parameter and cannot reach ${otherRegion}`;
+  const availability = { state: 'unknown', detail, isRegionUnresponsive, isAuthRejected: false } as const;
+  await pageAvailability(ports, watched, {
+    availability,
+    inUse: getFirstCluster(cache, otherRegion),
+    own: getFirstCluster(cache, here),
+  });
 };
 
 /** A page without the backup's age is better than a late page. */
@@ -147,11 +153,13 @@ const maxReadMs = 5000;
 /** Reads the backup that a restore in this Region would use. Never rejects. */
 const readLastGood = (
   ports: WatchPorts,
-  { config, here, name, inUse, movedAt }: Watched & Pick<Leaving, 'inUse' | 'movedAt'>,
-): Promise<WaysOut['backup']> => {
+  { config, here, name, inUse, movedAt }: WatchedCache & Pick<Departure, 'inUse' | 'movedAt'>,
+): Promise<RecoveryOptions['backup']> => {
   const newest = attempt(async () => {
     const found = await readBackups(ports, { config, region: here }, name);
-    return newestBackup(doubtingLeftClusters(found, { primaryRegion: inUse.region, promotedAt: movedAt }))?.manifest;
+    return findLatestGoodBackup(
+      markAbandonedClusterBackups(found, { primaryRegion: inUse.region, promotedAt: movedAt }),
+    )?.manifest;
   });
   const late = ports.clock
     .sleep(maxReadMs)
@@ -165,21 +173,23 @@ const readLastGood = (
  */
 const readClusters = async (
   ports: WatchPorts,
-  { here, name, cache, inUse, availability }: CacheHere & Checked,
-): Promise<WaysOut> => {
+  { here, name, cache, inUse, availability }: LocalCache & CheckResult,
+): Promise<RecoveryOptions> => {
   const read = async (cluster: Cluster) => ({
     ...cluster,
     found: await attempt(() => ports.clusters.read(cluster.id, cluster.region)),
   });
-  const [refuges, abroad, used] = await Promise.all([
-    Promise.all(refugesOf(cache, { ...inUse, condition: conditionOf(availability) }).map(read)),
-    Promise.all((spareIn(cache, inUse.region) && inUse.region === here ? abroadOf(cache, inUse) : []).map(read)),
+  const [targets, recoveryClusters, used] = await Promise.all([
+    Promise.all(listRestoreTargets(cache, { ...inUse, condition: getClusterCondition(availability) }).map(read)),
+    Promise.all(
+      (getSpareId(cache, inUse.region) && inUse.region === here ? listRecoveryClusters(cache, inUse) : []).map(read),
+    ),
     inUse.region === here ? read(inUse) : undefined,
   ]);
-  const { found, ...refuge } = chooseRefuge(refuges);
+  const { found, ...refuge } = chooseRestoreTarget(targets);
   const unused = valueIfAnswered(found);
   // A cluster with that ID may belong to someone else, in which case it must not get a test write.
-  const isOurs = unused?.backup !== undefined || isSame(refuge, firstIn(cache, cache.home));
+  const isOurs = unused?.backup !== undefined || isSameCluster(refuge, getFirstCluster(cache, cache.home));
   const canary = isOurs && unused?.globalReplicationGroupId === undefined;
   const held = isUsable(unused?.status) ? await countKeys(ports, { here, name, cache, canary }, refuge) : undefined;
   // Only the target's own Region knows what would block a restore.
@@ -189,9 +199,9 @@ const readClusters = async (
     refuge,
     unused,
     held,
-    obstacles: lastingObstacles(valueIfAnswered(check)),
-    isRefugeSilent: found.outcome === 'dark',
-    isFreeAbroad: abroad.some(isFree),
+    obstacles: listPersistentBlockers(valueIfAnswered(check)),
+    isTargetUnreachable: found.outcome === 'dark',
+    hasFreeIdInOtherRegion: recoveryClusters.some(isFree),
   };
 };
 
@@ -200,7 +210,10 @@ const readClusters = async (
  * afterwards the cluster is indistinguishable from one that clients never used. The record stays until the cutover has
  * been paged. Returns whether it was written.
  */
-export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name }: CacheHere): Promise<boolean> => {
+export const recordCutover = async (
+  { clock, journal, log }: WatchPorts,
+  { here, name }: LocalCache,
+): Promise<boolean> => {
   try {
     const { outage: from } = await journal.readIncident(name);
     const since = clock.now().toISOString();
@@ -212,15 +225,15 @@ export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name
   }
 };
 
-export const pageMove = async (ports: WatchPorts, watched: CacheHere, leaving: Leaving): Promise<void> => {
-  await ports.pager.page(cacheFollowsPage(await readMove(ports, watched, leaving)));
+export const pageMove = async (ports: WatchPorts, watched: LocalCache, departure: Departure): Promise<void> => {
+  await ports.pager.page(cacheMovedPage(await readMove(ports, watched, departure)));
 };
 
 const readMove = async (
   ports: WatchPorts,
-  watched: CacheHere,
-  { own, inUse, movedAt, from }: Leaving & { readonly from?: Outage },
-): Promise<Left> => {
+  watched: LocalCache,
+  { own, inUse, movedAt, from }: Departure & { readonly from?: Outage },
+): Promise<ClientDeparture> => {
   const [{ to: left, from: used }, view] = await Promise.all([
     countBoth(ports, watched, { from: inUse, to: own }),
     attempt(() => ports.clusters.read(inUse.id, inUse.region)).then(valueIfAnswered),
@@ -236,15 +249,15 @@ const readMove = async (
  */
 const pageMoveOnce = async (
   ports: WatchPorts,
-  { batch, ...watched }: Watched,
-  { from, ...leaving }: Leaving & { readonly from: Outage },
+  { batch, ...watched }: WatchedCache,
+  { from, ...departure }: Departure & { readonly from: Outage },
 ): Promise<void> => {
-  const move = await readMove(ports, watched, { ...leaving, from });
-  const page = cacheFollowsPage(move);
+  const move = await readMove(ports, watched, { ...departure, from });
+  const page = cacheMovedPage(move);
   const send: Send = async ({ isQuiet }) => {
     await ports.pager.page(isQuiet ? { ...page, wakes: false } : page);
     const { replaced: _, ...outage } = from;
-    const to = notePaged(outage, { topic: 'follows', incidents: [], now: ports.clock.now().getTime() });
+    const to = recordOutagePage(outage, { topic: 'follows', incidents: [], now: ports.clock.now().getTime() });
     await ports.journal.changeOutage(watched.name, { from, to });
   };
   if (batch && page.wakes) batch.moves.push({ ...move, send });

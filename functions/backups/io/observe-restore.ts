@@ -1,34 +1,39 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { type Cluster, idsIn, sparesOf, testClusterOf } from '../../contract/backup-clusters.ts';
+import {
+  type Cluster,
+  clusterIdsInRegion,
+  getTestClusterId,
+  listSpareClusters,
+} from '../../contract/backup-clusters.ts';
 import type { Execution } from '../../contract/execution.ts';
-import { kindAt } from '../../contract/kinds.ts';
+import { getClusterKind } from '../../contract/kinds.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
 import type { LastTests, RestoreCheck } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { areAnyStranded } from '../../publication/dns-lines.ts';
 import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { executionArnOf } from '../../state/claim.ts';
+import { ownerExecutionArn } from '../../state/claim.ts';
 import { earlierParameters } from '../../state/io/earlier-parameters.ts';
 import { readPublished } from '../../state/io/read-published.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
-import { clusterIn } from '../catalog.ts';
-import { chooseBackup, doubtingLeftClusters, type FoundBackup } from '../choose-backup.ts';
-import { clusterOf, idOfSpare, isSame } from '../clusters.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getConfiguredClusterId } from '../catalog.ts';
+import { chooseBackup, type FoundBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
+import { getIdIfSpare, isSameCluster, toCluster } from '../clusters.ts';
 import { type Candidate, chooseCluster } from '../restore/choose-cluster.ts';
-import { leftAt } from '../restore/compare-clusters.ts';
+import { findDepartureTime } from '../restore/compare-clusters.ts';
 import { emptySince } from '../restore/empty.ts';
-import { lastKnown } from '../restore/present.ts';
+import { getLastKnownState } from '../restore/last-known-state.ts';
 import type { RestoreFacts } from '../restore/restore-facts.ts';
-import { datastoreWith, type Subject, subjectOf } from '../subject.ts';
+import { type BackedUpEntry, findDatastoreByCluster, getBackedUpEntry } from '../subject.ts';
 import { countBoth } from './count-keys.ts';
-import { readLastCheck, readLastTests } from './notes.ts';
 import { readIsUnproven } from './proof.ts';
 import { readBackups } from './read-backups.ts';
 import type { Clients } from './read-clients.ts';
 import { readClients } from './read-clients.ts';
-import { readPresent } from './read-warnings.ts';
+import { readCurrentCluster } from './read-warnings.ts';
 import { recallParameter } from './recall.ts';
+import { readLastCheck, readLastTests } from './records.ts';
 import { readRuns } from './runs.ts';
 import { findReportedSpares } from './spares.ts';
 import { wasUsed } from './watch-contents.ts';
@@ -49,7 +54,7 @@ export type RestorePorts = Pick<
 >;
 
 export interface RestoreObservation {
-  readonly subject: Subject;
+  readonly subject: BackedUpEntry;
   readonly facts: RestoreFacts;
   /** Undefined for a datastore's backup copy. */
   readonly clients: Clients | undefined;
@@ -58,7 +63,7 @@ export interface RestoreObservation {
   readonly downSince: string | undefined;
 }
 
-interface Opening {
+interface RestoreInput {
   readonly request: RestoreRequest;
   readonly execution: Execution;
 }
@@ -67,12 +72,12 @@ interface Opening {
 export const observeRestore = async (
   ports: RestorePorts,
   settings: Settings,
-  { request: asked, execution }: Opening,
+  { request: asked, execution }: RestoreInput,
 ): Promise<RestoreObservation> => {
-  const subject = subjectOf(settings, asked.cache);
+  const subject = getBackedUpEntry(settings, asked.cache);
   const { here: region, name, cache } = subject;
-  const testId = testClusterOf(settings.config, name);
-  const [whereabouts, stored, testCluster, backups, tests, runs, isUnproven, check, incident] = await Promise.all([
+  const testId = getTestClusterId(settings.config, name);
+  const [location, stored, testCluster, backups, tests, runs, isUnproven, check, incident] = await Promise.all([
     subject.kind === 'cache' ? findClients(ports, subject) : undefined,
     readCandidates(ports, subject),
     asked.test ? ports.clusters.read(testId) : undefined,
@@ -85,17 +90,17 @@ export const observeRestore = async (
     attemptOrUnknown(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
     attemptOrUnknown(() => ports.journal.readIncident(name)).then(valueIfAnswered),
   ]);
-  const clients = whereabouts?.clients;
-  const found = doubtingLeftClusters(backups, clients?.parameter);
+  const clients = location?.clients;
+  const found = markAbandonedClusterBackups(backups, clients?.parameter);
   const since = emptySince(asked, found);
   const request = since === undefined ? asked : { ...asked, empty: true };
   const run = runs.find(
     ({ arn, startedAt }) =>
-      arn !== executionArnOf(execution.id) && Date.parse(startedAt) < Date.parse(execution.startedAt),
+      arn !== ownerExecutionArn(execution.id) && Date.parse(startedAt) < Date.parse(execution.startedAt),
   );
   const backup = chooseBackup(found, request.backup);
-  const placed = (each: Stored): Candidate => withPlace(each, { subject, ...whereabouts });
-  const candidates = [placed(stored[0]), ...stored.slice(1).map(placed)] as const;
+  const locate = (each: StoredCandidate): Candidate => toCandidate(each, { subject, ...location });
+  const candidates = [locate(stored[0]), ...stored.slice(1).map(locate)] as const;
   const chosen = chooseCluster({
     request,
     candidates,
@@ -114,9 +119,10 @@ export const observeRestore = async (
     cluster: chosen.cluster,
     isUsed: chosen.isUsed,
     ...(candidates.length > 1 && { candidates, isAmbiguous: chosen.isAmbiguous }),
-    ...(clients && (await readBeside(ports, { subject, request, clients, chosen, found, check }))),
-    ...(kindAt(settings.config, { region, id: chosen.id }) === 'node' && { isIdOfNode: true }),
-    memberOf: datastoreWith(settings.config, { region, id: chosen.id }) ?? chosen.cluster?.globalReplicationGroupId,
+    ...(clients && (await readClusterRelation(ports, { subject, request, clients, chosen, found, check }))),
+    ...(getClusterKind(settings.config, { region, id: chosen.id }) === 'node' && { isIdOfNode: true }),
+    memberOf:
+      findDatastoreByCluster(settings.config, { region, id: chosen.id }) ?? chosen.cluster?.globalReplicationGroupId,
     copyOf: subject.kind === 'copy' ? subject.datastore : undefined,
     run,
     isUnproven,
@@ -127,13 +133,13 @@ export const observeRestore = async (
   return { subject, facts, clients, tests, downSince: servedBy ? undefined : incident?.outage?.downSince };
 };
 
-interface Whereabouts {
+interface ClientLocation {
   readonly clients: Clients;
   /** The spares that the other Region recognises. */
   readonly reported: readonly Cluster[];
 }
 
-const findClients = async (ports: RestorePorts, subject: Subject): Promise<Whereabouts> => {
+const findClients = async (ports: RestorePorts, subject: BackedUpEntry): Promise<ClientLocation> => {
   const stored = await readPublished(ports, { ...subject, datastore: subject.cache });
   const recalled = await recallParameter(ports, subject, stored);
   const [clients, { reported }] = await Promise.all([
@@ -143,11 +149,14 @@ const findClients = async (ports: RestorePorts, subject: Subject): Promise<Where
   return { clients, reported };
 };
 
-type Stored = Pick<Candidate, 'id' | 'cluster' | 'isUsed'>;
+type StoredCandidate = Pick<Candidate, 'id' | 'cluster' | 'isUsed'>;
 
-const readCandidates = (ports: RestorePorts, subject: Subject): Promise<readonly [Stored, ...Stored[]]> => {
+const readCandidates = (
+  ports: RestorePorts,
+  subject: BackedUpEntry,
+): Promise<readonly [StoredCandidate, ...StoredCandidate[]]> => {
   const { here, cache } = subject;
-  const read = async (id: string): Promise<Stored> => {
+  const read = async (id: string): Promise<StoredCandidate> => {
     const cluster = await ports.clusters.read(id);
     return {
       id,
@@ -155,21 +164,24 @@ const readCandidates = (ports: RestorePorts, subject: Subject): Promise<readonly
       isUsed: cluster && valueIfAnswered(await attempt(() => wasUsed(ports.journal, subject, id))),
     };
   };
-  return Promise.all([read(clusterIn(cache, here)), ...idsIn(cache, here).slice(1).map(read)]);
+  return Promise.all([
+    read(getConfiguredClusterId(cache, here)),
+    ...clusterIdsInRegion(cache, here).slice(1).map(read),
+  ]);
 };
 
-const withPlace = (
-  stored: Stored,
-  { subject: { here, cache }, clients, reported = [] }: Partial<Whereabouts> & { readonly subject: Subject },
+const toCandidate = (
+  stored: StoredCandidate,
+  { subject: { here, cache }, clients, reported = [] }: Partial<ClientLocation> & { readonly subject: BackedUpEntry },
 ): Candidate => {
   const cluster = { region: here, id: stored.id };
-  const isNamed = isSame(clients?.parameter && clusterNamedBy(cache, clients.parameter), cluster);
-  const isReported = reported.some((each) => isSame(each, cluster));
-  return { ...stored, isNamed, isUnknown: idOfSpare(cache, cluster) !== undefined && !isNamed && !isReported };
+  const isNamed = isSameCluster(clients?.parameter && getPublishedCluster(cache, clients.parameter), cluster);
+  const isReported = reported.some((each) => isSameCluster(each, cluster));
+  return { ...stored, isNamed, isUnknown: getIdIfSpare(cache, cluster) !== undefined && !isNamed && !isReported };
 };
 
-interface Chosen {
-  readonly subject: Subject;
+interface ChoiceContext {
+  readonly subject: BackedUpEntry;
   readonly request: RestoreRequest;
   readonly clients: Clients;
   readonly chosen: Candidate;
@@ -178,29 +190,29 @@ interface Chosen {
 }
 
 /** Determines how the chosen cluster relates to the cluster that clients use. */
-const readBeside = async (
+const readClusterRelation = async (
   ports: RestorePorts,
-  { subject, request, clients, chosen, found, check }: Chosen,
+  { subject, request, clients, chosen, found, check }: ChoiceContext,
 ): Promise<Partial<RestoreFacts>> => {
   const { here, name, cache } = subject;
   const { parameter, inUse, misleading, dns } = clients;
-  const [from, to] = [clusterOf(cache, inUse), { region: here, id: chosen.id }];
-  const isPublished = isSame(from, to);
+  const [from, to] = [toCluster(cache, inUse), { region: here, id: chosen.id }];
+  const isPublished = isSameCluster(from, to);
   const isBehind = !isPublished && chosen.isNamed;
   const isMove = request.existing === true && !isPublished;
   const [sides, earlier, present] = await Promise.all([
     isMove ? countBoth(ports, subject, { from, to }) : undefined,
     // With two clusters, the relevant cutover is the one in which clients left the target cluster.
-    isMove && sparesOf(cache).length > 0 ? earlierParameters(ports, here, name) : [],
-    request.existing || inUse.condition === 'unseen' ? {} : readPresent(ports, from),
+    isMove && listSpareClusters(cache).length > 0 ? earlierParameters(ports, here, name) : [],
+    request.existing || inUse.condition === 'unseen' ? {} : readCurrentCluster(ports, from),
   ]);
   return {
     isPublished,
     isBeside: !isPublished && from.region === here,
-    promotedAt: isBehind || !parameter ? undefined : leftAt(to, { cache, parameter, earlier }),
+    promotedAt: isBehind || !parameter ? undefined : findDepartureTime(to, { cache, parameter, earlier }),
     mayHaveClients: isBehind || areAnyStranded(dns),
     misleading,
     sides,
-    present: lastKnown(present, { check, found }),
+    present: getLastKnownState(present, { check, found }),
   };
 };

@@ -4,18 +4,18 @@ import { severalCaches } from '../../contract/page.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { forEvery } from '../../state/io/for-every.ts';
-import { cachesIn } from '../catalog.ts';
-import { refugeOf } from '../checks/refuge.ts';
+import { listRegionCaches } from '../catalog.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import type { Batch, DeferredMove, DeferredOutage, Send } from '../grouping/batch.ts';
-import { incidentFor, isOver } from '../grouping/incidents.ts';
+import { findGroupedIncident, isIncidentResolved } from '../grouping/incidents.ts';
 import {
   type ListedCache,
   type RegionPair,
   regionBackPage,
   regionDownPage,
-  regionOverPage,
+  regionResolvedPage,
 } from '../grouping/pages.ts';
-import { stepOf } from '../watch/outage-pages.ts';
+import { getCacheOutageStep } from '../watch/outage-pages.ts';
 
 type BatchPorts = Pick<BackupPorts, 'clock' | 'journal' | 'log' | 'pager'>;
 
@@ -29,7 +29,7 @@ type Scope = RegionPair & { readonly settings: Settings };
  */
 export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Batch): Promise<void> => {
   const { config, region: here } = settings;
-  const byRegion = Map.groupBy(cachesIn(config, here), ([, cache]) => refugeOf(cache, here));
+  const byRegion = Map.groupBy(listRegionCaches(config, here), ([, cache]) => getRecoveryRegion(cache, here));
   await forEvery([...byRegion], async (there, caches) => {
     const scope = { here, there, deployment: config.name, settings };
     const inOrder = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
@@ -59,11 +59,11 @@ const sendAfter = async (
 const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<boolean> => {
   const [open, now] = [await readIncidents(ports, scope), ports.clock.now()];
   const unreachable = outages.map((each) => ({ ...each, isDue: each.send !== undefined }));
-  const incident = incidentFor(unreachable, { open, now });
+  const incident = findGroupedIncident(unreachable, { open, now });
   if (!incident) return false;
   const caches = await Promise.all(outages.map(readListed));
   // Store the incident before paging, because an incident that is missing from the journal would never be resolved.
-  if (!open.includes(incident)) await keepIncidents(ports, scope, [...open, incident]);
+  if (!open.includes(incident)) await saveIncidents(ports, scope, [...open, incident]);
   return (await ports.pager.page(regionDownPage(scope, { incident, caches, now }))) !== 'NotPaged';
 };
 
@@ -73,28 +73,28 @@ const pageMoves = async ({ pager }: BatchPorts, scope: Scope, moves: readonly De
 const resolveEnded = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<void> => {
   const open = await readIncidents(ports, scope);
   // Ignore caches that were removed from the configuration, because no pass would end their outages.
-  const listed = cachesIn(scope.settings.config, scope.here).filter(([name]) =>
+  const listed = listRegionCaches(scope.settings.config, scope.here).filter(([name]) =>
     open.some((incident) => Object.hasOwn(incident.outages, name)),
   );
   const recorded = await forEvery(listed, async (name) => (await ports.journal.readIncident(name)).outage);
   const current = { recorded: new Map(Object.entries(recorded)), unreachable: outages.map(({ name }) => name) };
-  const ended = open.filter((incident) => isOver(incident, current));
+  const ended = open.filter((incident) => isIncidentResolved(incident, current));
   if (ended.length === 0) return;
-  for (const incident of ended) await ports.pager.page(regionOverPage(scope, incident));
+  for (const incident of ended) await ports.pager.page(regionResolvedPage(scope, incident));
   const remaining = open.filter((incident) => !ended.includes(incident));
-  await keepIncidents(ports, scope, remaining);
+  await saveIncidents(ports, scope, remaining);
 };
 
 const readListed = async ({ name, read }: DeferredOutage): Promise<ListedCache> => {
   const seen = await read();
-  return { name, step: stepOf(seen), backup: seen.backup };
+  return { name, step: getCacheOutageStep(seen), backup: seen.backup };
 };
 
-const noteKey = ({ there }: RegionPair): string => `incidents of ${there}`;
+const recordKey = ({ there }: RegionPair): string => `incidents of ${there}`;
 
 /** A record that cannot be parsed is treated as missing, so that the next outage opens an incident. */
 const readIncidents = async ({ journal }: BatchPorts, pair: RegionPair): Promise<readonly GroupedIncident[]> =>
-  GroupedIncidents.safeParse(parseJson(await journal.readNote(severalCaches, noteKey(pair)))).data ?? [];
+  GroupedIncidents.safeParse(parseJson(await journal.readNote(severalCaches, recordKey(pair)))).data ?? [];
 
-const keepIncidents = ({ journal }: BatchPorts, pair: RegionPair, open: readonly GroupedIncident[]): Promise<void> =>
-  journal.keep(severalCaches, noteKey(pair), JSON.stringify(open));
+const saveIncidents = ({ journal }: BatchPorts, pair: RegionPair, open: readonly GroupedIncident[]): Promise<void> =>
+  journal.keep(severalCaches, recordKey(pair), JSON.stringify(open));

@@ -1,13 +1,13 @@
 import { advice } from '../../contract/advice.ts';
-import { executionNameOf, isGdfDryRun } from '../../contract/execution-name.ts';
-import type { Move } from '../../contract/page.ts';
+import { isGdfDryRun, parseExecutionName } from '../../contract/execution-name.ts';
+import type { PageMove } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
 import type { Ports } from '../../ports.ts';
-import { describeCaught, remedyOf } from '../../shared/errors.ts';
-import { anotherError } from '../../shared/runbook-link.ts';
+import { describeCaught, getRemedy } from '../../shared/errors.ts';
+import { otherErrorSection } from '../../shared/runbook-link.ts';
 
-interface Unopened {
+interface RejectedRun {
   /** The name of the state machine. */
   readonly workflow: string;
   readonly cache: string;
@@ -17,16 +17,16 @@ interface Unopened {
   /** The rest of the request, apart from the cache. */
   readonly asked?: Readonly<Record<string, unknown>>;
   /** The cutover that the run would have made. */
-  readonly move?: Move | undefined;
+  readonly move?: PageMove | undefined;
 }
 
 /** Pages a run that failed in its first step, and returns the execution's output. */
-export const pageRefused = async (
+export const pageRejectedRun = async (
   { pager }: Pick<Ports, 'pager'>,
-  { workflow, cache, region, execution, error, asked, move }: Unopened,
+  { workflow, cache, region, execution, error, asked, move }: RejectedRun,
 ) => {
   const reason = error ? describeCaught(error) : 'no error was reported';
-  if (!isGdfDryRun(executionNameOf(execution)))
+  if (!isGdfDryRun(parseExecutionName(execution)))
     await pager.page({
       kind: 'failed',
       datastore: cache,
@@ -35,14 +35,14 @@ export const pageRefused = async (
       headline: `${workflow} did not start`,
       clients: { state: 'unchecked' },
       move,
-      todo: advice`Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,
+      todo: advice`Nothing was changed. ${getRemedy(error?.Error ?? '') ?? 'Start it again.'}`,
       facts: [reason],
       requests: [
         { why: 'To start it again', purpose: 'EndOutage', region, machine: workflow, input: { cache, ...asked } },
       ],
-      about: [anotherError],
+      about: [otherErrorSection],
     });
   return { cache, outcome: 'failed' as const, reason, region };
 };
 
-export type Refused = Awaited<ReturnType<typeof pageRefused>>;
+export type RejectedRunOutput = Awaited<ReturnType<typeof pageRejectedRun>>;

@@ -1,22 +1,30 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { namesIn } from '../../contract/deployment.ts';
-import { proofKey, traitsOf } from '../../contract/kinds.ts';
+import { deploymentNames } from '../../contract/deployment.ts';
+import { getKindTraits, proofKey } from '../../contract/kinds.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { cacheOf } from '../catalog.ts';
+import { getBackedUpCache } from '../catalog.ts';
 
-type Used = Pick<BackupPorts, 'objects'>;
-type Place = Pick<Settings, 'config' | 'region'>;
+type ProofPorts = Pick<BackupPorts, 'objects'>;
+type RegionSettings = Pick<Settings, 'config' | 'region'>;
 
 /** Whether a cache is still unproven, according to this Region's buckets. Rejects if they cannot be listed. */
-export const readIsUnproven = async ({ objects }: Used, { config, region }: Place, name: string): Promise<boolean> => {
-  if (!traitsOf(cacheOf(config, name)).needsProof) return false;
-  const buckets = [namesIn(config).backupBucket(region), namesIn(config).copyBucket(region)];
+export const readIsUnproven = async (
+  { objects }: ProofPorts,
+  { config, region }: RegionSettings,
+  name: string,
+): Promise<boolean> => {
+  if (!getKindTraits(getBackedUpCache(config, name)).needsProof) return false;
+  const buckets = [deploymentNames(config).backupBucket(region), deploymentNames(config).copyBucket(region)];
   return (await Promise.all(buckets.map((bucket) => objects.list(bucket, proofKey(name))))).flat().length === 0;
 };
 
 /** Saves the report of a test that loaded the data, if the cache requires proof. Idempotent. */
-export const keepProof = async ({ objects }: Used, { config, region }: Place, report: RestoreReport): Promise<void> => {
-  if (!report.measured?.isDataProven || !traitsOf(cacheOf(config, report.cache)).needsProof) return;
-  await objects.write(namesIn(config).backupBucket(region), proofKey(report.cache), JSON.stringify(report));
+export const saveProof = async (
+  { objects }: ProofPorts,
+  { config, region }: RegionSettings,
+  report: RestoreReport,
+): Promise<void> => {
+  if (!report.measured?.isDataProven || !getKindTraits(getBackedUpCache(config, report.cache)).needsProof) return;
+  await objects.write(deploymentNames(config).backupBucket(region), proofKey(report.cache), JSON.stringify(report));
 };

@@ -1,4 +1,4 @@
-import { type Cluster, idsIn, type WithClusters } from '../../contract/backup-clusters.ts';
+import { type Cluster, clusterIdsInRegion, type WithClusters } from '../../contract/backup-clusters.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { PublicationFailed, RecordConflict } from '../../contract/errors.ts';
 import type { DnsUpdated } from '../../contract/execution.ts';
@@ -14,17 +14,17 @@ import { describeError } from '../../shared/errors.ts';
 import { earlierParameters } from '../../state/io/earlier-parameters.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { clusterNamedBy, firstIn } from '../../state/named-cluster.ts';
+import { getFirstCluster, getPublishedCluster } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { hostsOf, isGarbled, samePublished } from '../../state/published-parameter.ts';
-import { type CacheHere, isHostOf } from '../catalog.ts';
-import { refugeOf } from '../checks/refuge.ts';
-import { isSame } from '../clusters.ts';
-import type { OwnClusters } from '../parameter/own-cluster.ts';
-import { isForeign, type Judged, judgeParameter } from '../parameter/trust.ts';
-import type { ReadCluster, Recalled } from '../watch/observation.ts';
+import { endpointHosts, isGarbled, samePublished } from '../../state/published-parameter.ts';
+import { isCacheHost, type LocalCache } from '../catalog.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { isSameCluster } from '../clusters.ts';
+import type { LocalClusters } from '../parameter/local-cluster.ts';
+import { type EvaluatedParameter, evaluateCacheParameter, isForeign } from '../parameter/trust.ts';
+import type { ReadCluster, RecalledParameters } from '../watch/observation.ts';
 
-interface CacheToPublish extends CacheHere {
+interface CacheToPublish extends LocalCache {
   /** The value that each Region currently publishes. */
   readonly published: ReadonlyMap<Region, PublishedResult>;
 }
@@ -35,7 +35,7 @@ interface CacheToPublish extends CacheHere {
  */
 export const readParameters = async (
   ports: Pick<Ports, 'parameters'>,
-  { here, name, cache }: CacheHere,
+  { here, name, cache }: LocalCache,
 ): Promise<CacheToPublish['published']> => {
   const published = await readPublished(ports, { here, name, datastore: cache });
   const own = published.get(here);
@@ -47,41 +47,41 @@ export const readParameters = async (
  * Verifies each Region's parameter against the sources in the Region that it points to. Does not change anything, and
  * never throws. `known` lists the clusters that the caller has already read.
  */
-export const judgeParameters = (
+export const evaluateCacheParameters = (
   ports: Pick<Ports, 'parameters' | 'topology'>,
-  { name, cache, published, noted }: Omit<CacheToPublish, 'here'> & Partial<Pick<Recalled, 'noted'>>,
+  { name, cache, published, noted }: Omit<CacheToPublish, 'here'> & Partial<Pick<RecalledParameters, 'noted'>>,
   known: readonly ReadCluster[] = [],
-): Promise<readonly Judged[]> => {
+): Promise<readonly EvaluatedParameter[]> => {
   const found = [...published].flatMap(([region, result]) => {
     const parameter = valueIfAnswered(result);
     return parameter ? [{ region, parameter }] : [];
   });
-  const judgeFor = async (cluster: Cluster, its: typeof found): Promise<Judged[]> => {
+  const evaluateForCluster = async (cluster: Cluster, entries: typeof found): Promise<EvaluatedParameter[]> => {
     const { region: there, id } = cluster;
     const result = published.get(there);
     const original = valueIfAnswered(result);
     const needsHistory =
       original !== undefined &&
-      its.some(({ parameter }) => !samePublished(parameter, original) || isForeign(parameter));
+      entries.some(({ parameter }) => !samePublished(parameter, original) || isForeign(parameter));
     // Querying a Region that did not respond would cost a second timeout.
-    const isAsked = there in cache.replicationGroups && result?.outcome !== 'dark';
+    const shouldQuery = there in cache.replicationGroups && result?.outcome !== 'dark';
     const [member, earlier] = await Promise.all([
-      known.find((each) => isSame(each, cluster))?.member ??
-        (isAsked ? ports.topology.readMember(there, id) : undefined),
+      known.find((each) => isSameCluster(each, cluster))?.member ??
+        (shouldQuery ? ports.topology.readMember(there, id) : undefined),
       needsHistory ? earlierParameters(ports, there, name) : [],
     ]);
-    return its.map((each) => ({
+    return entries.map((each) => ({
       ...each,
-      ...judgeParameter(each.parameter, { cache, published, earlier, member, noted: valueIfAnswered(noted) }),
+      ...evaluateCacheParameter(each.parameter, { cache, published, earlier, member, noted: valueIfAnswered(noted) }),
     }));
   };
-  const named = found.map(({ parameter }) => clusterNamedBy(cache, parameter));
+  const named = found.map(({ parameter }) => getPublishedCluster(cache, parameter));
   const judged = named
-    .filter((cluster, index) => named.findIndex((each) => isSame(each, cluster)) === index)
+    .filter((cluster, index) => named.findIndex((each) => isSameCluster(each, cluster)) === index)
     .map((cluster) =>
-      judgeFor(
+      evaluateForCluster(
         cluster,
-        found.filter((_, index) => isSame(named[index], cluster)),
+        found.filter((_, index) => isSameCluster(named[index], cluster)),
       ),
     );
   return Promise.all(judged).then((each) => each.flat());
@@ -93,25 +93,25 @@ export const judgeParameters = (
  */
 export const resolveRecord = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
-  { here, name, cache }: CacheHere,
+  { here, name, cache }: LocalCache,
 ): Promise<{ readonly epoch?: Epoch | undefined; readonly host?: string | undefined }> => {
   if (cache.dns === 'none') return {};
   const resolve = [names.epochRecord(cache.dns.record), cache.dns.record];
-  const [beside, record] =
+  const [epochName, record] =
     valueIfAnswered(await touchCaches(ports, { here, name, datastore: cache, resolve }))?.names ?? [];
-  return { epoch: highestEpoch(beside?.txt.map(parseEpoch) ?? []), host: record?.cname };
+  return { epoch: highestEpoch(epochName?.txt.map(parseEpoch) ?? []), host: record?.cname };
 };
 
 /**
  * Returns the epoch with which the other Region replaced this Region's cluster. While that Region is not responding,
  * DNS is the only evidence of its restore. Undefined if it responds, or if DNS shows no such epoch.
  */
-export const successorInDns = async (
+export const findSuccessorInDns = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
   subject: CacheToPublish,
   parameter: PublishedEndpoint | undefined,
 ): Promise<Epoch | undefined> => {
-  const there = refugeOf(subject.cache, subject.here);
+  const there = getRecoveryRegion(subject.cache, subject.here);
   if (parameter?.primaryRegion !== subject.here || subject.published.get(there)?.outcome !== 'dark') return undefined;
   const { epoch } = await resolveRecord(ports, subject);
   return epoch?.region === there && compareEpochs(epoch, parameter.epoch) > 0 ? epoch : undefined;
@@ -123,12 +123,12 @@ export const successorInDns = async (
  */
 export const publishCache = async (
   ports: Pick<Ports, 'journal' | 'parameters' | 'records' | 'topology'>,
-  { here, name, cache }: CacheHere,
+  { here, name, cache }: LocalCache,
   parameter: PublishedEndpoint,
 ): Promise<string[]> => {
   await publishParameter(ports, { here, datastore: cache, parameter, leavesEdits: true });
   try {
-    await changeOwnRecord(ports, { here, name, cache }, parameter);
+    await changeCacheDnsRecord(ports, { here, name, cache }, parameter);
     return [];
   } catch (error) {
     return [`the DNS record was not changed: ${describeError(error)}`];
@@ -139,25 +139,25 @@ export const publishCache = async (
  * Updates a cache's DNS record. A Region that has never copied the parameter does not know the old endpoint and cannot
  * query a lost Region, so it also recognises that endpoint by its host name.
  */
-export const changeOwnRecord = async (
+export const changeCacheDnsRecord = async (
   ports: Pick<Ports, 'parameters' | 'records'>,
-  { here, name, cache }: CacheHere,
+  { here, name, cache }: LocalCache,
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> => {
   // A DNS record that missed a cutover points to a host from an earlier parameter, regardless of what the other Region
   // publishes now.
-  const known = (await earlierParameters(ports, here, name)).flatMap(hostsOf);
+  const known = (await earlierParameters(ports, here, name)).flatMap(endpointHosts);
   return changeDnsRecord(ports, { datastore: cache, parameter, known }).catch(async (error: unknown) => {
     if (!(error instanceof RecordConflict) || cache.dns === 'none') throw error;
     const sets = await ports.records.read(cache.dns.zone, cache.dns.record);
-    const own = sets.flatMap(({ values }) => values).filter((host) => isHostOf(cache, host));
+    const own = sets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
     if (own.length === 0) throw error;
     return changeDnsRecord(ports, { datastore: cache, parameter, known: own });
   });
 };
 
 /** Reads a cluster's description from ElastiCache. Throws if it cannot be read. */
-export const readMemberOf = async (
+export const readClusterOrThrow = async (
   { topology }: Pick<Ports, 'topology'>,
   { region, id }: Cluster,
 ): Promise<MemberView> => {
@@ -167,11 +167,14 @@ export const readMemberOf = async (
 };
 
 /** Reads every cluster that a Region may have. Never rejects. */
-export const readClustersIn = (
+export const readRegionClusters = (
   { topology }: Pick<Ports, 'topology'>,
   cache: WithClusters,
   region: Region,
-): Promise<OwnClusters> => {
+): Promise<LocalClusters> => {
   const read = async (id: string) => ({ region, id, member: await topology.readMember(region, id) });
-  return Promise.all([read(firstIn(cache, region).id), ...idsIn(cache, region).slice(1).map(read)]);
+  return Promise.all([
+    read(getFirstCluster(cache, region).id),
+    ...clusterIdsInRegion(cache, region).slice(1).map(read),
+  ]);
 };

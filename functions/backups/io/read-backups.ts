@@ -1,7 +1,7 @@
 import type { BackupPorts, ObjectView } from '../../backup-ports.ts';
-import { datastoreBehind } from '../../contract/backup-clusters.ts';
+import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Backup, Progress } from '../../contract/backup-run.ts';
-import { namesIn } from '../../contract/deployment.ts';
+import { deploymentNames } from '../../contract/deployment.ts';
 import { BackupFailed } from '../../contract/errors.ts';
 import type { UsedRestore } from '../../contract/lineage.ts';
 import { Manifest } from '../../contract/manifest.ts';
@@ -9,30 +9,30 @@ import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Clock } from '../../ports.ts';
 import { hourMs } from '../../shared/time.ts';
-import { backupOf, cacheOf, manifestKey } from '../catalog.ts';
-import { doubtingPassedOver, type FoundBackup } from '../choose-backup.ts';
+import { getBackedUpCache, manifestKey, parseBackupName } from '../catalog.ts';
+import { type FoundBackup, markSkippedBackups } from '../choose-backup.ts';
 import { readUsedRestores } from './lineage.ts';
 
-type Used = Pick<BackupPorts, 'objects'>;
+type StoragePorts = Pick<BackupPorts, 'objects'>;
 
 /**
  * Reads every backup of a cache that is stored in this Region, both local backups and copies from the other Region.
  * Backups that an operator skipped are marked as suspect.
  */
 export const readBackups = async (
-  ports: Used,
+  ports: StoragePorts,
   { config, region }: Pick<Settings, 'config' | 'region'>,
   cache: string,
 ): Promise<readonly FoundBackup[]> => {
   const sources: readonly Bucket[] = [
-    { bucket: namesIn(config).backupBucket(region), isCopy: false },
-    { bucket: namesIn(config).copyBucket(region), isCopy: true },
+    { bucket: deploymentNames(config).backupBucket(region), isCopy: false },
+    { bucket: deploymentNames(config).copyBucket(region), isCopy: true },
   ];
   const read = await Promise.all(sources.map((source) => readBucket(ports, source, cache)));
   const found = read.flatMap(({ backups }) => backups);
   const restores = read.flatMap((each) => each.restores);
-  return datastoreBehind(config, cacheOf(config, cache)) === undefined
-    ? doubtingPassedOver(found, restores)
+  return findBackedUpDatastore(config, getBackedUpCache(config, cache)) === undefined
+    ? markSkippedBackups(found, restores)
     : found.map((backup) => ({ ...backup, isOfDatastore: true }));
 };
 
@@ -42,12 +42,12 @@ interface Bucket {
 }
 
 const readBucket = async (
-  ports: Used,
+  ports: StoragePorts,
   source: Bucket,
   cache: string,
 ): Promise<{ readonly backups: readonly FoundBackup[]; readonly restores: readonly UsedRestore[] }> => {
   const listed = await ports.objects.list(source.bucket, `${cache}-`);
-  const byBackup = Map.groupBy(listed, ({ key }) => backupOf(cache, key));
+  const byBackup = Map.groupBy(listed, ({ key }) => parseBackupName(cache, key));
   const [restores, ...backups] = await Promise.all([
     readUsedRestores(ports, { bucket: source.bucket, cache, listed }),
     ...[...byBackup].flatMap(([name, files]) =>
@@ -63,7 +63,7 @@ const readBucket = async (
  * of such a copy is compared.
  */
 const readBackup = async (
-  { objects }: Used,
+  { objects }: StoragePorts,
   { name, files }: { readonly name: string; readonly files: readonly ObjectView[] },
   { bucket, isCopy }: Bucket,
 ): Promise<FoundBackup> => {
@@ -86,17 +86,18 @@ const readBackup = async (
  * Whether a backup in this Region has its manifest. Another run for the same backup may have completed it and deleted
  * the snapshot.
  */
-export const isComplete = async (
+export const hasManifest = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   { config, region }: Pick<Settings, 'config' | 'region'>,
   backup: string,
-): Promise<boolean> => (await objects.list(namesIn(config).backupBucket(region), manifestKey(backup))).length > 0;
+): Promise<boolean> =>
+  (await objects.list(deploymentNames(config).backupBucket(region), manifestKey(backup))).length > 0;
 
 /** Less than the execution's timeout, because no page would be sent if Step Functions ended the run. */
 const maxHours = 20;
 
 /** Returns ElastiCache's progress, or throws `BackupFailed` if the backup is taking too long. */
-export const inTime = (clock: Clock, { name, openedAt }: Backup, progress: Progress): Progress => {
+export const checkBackupDeadline = (clock: Clock, { name, openedAt }: Backup, progress: Progress): Progress => {
   const hours = (clock.now().getTime() - Date.parse(openedAt)) / hourMs;
   if (progress.isOver || hours < maxHours) return progress;
   throw new BackupFailed(`ElastiCache did not finish ${name} within ${maxHours} hours: ${progress.detail}`);

@@ -1,25 +1,25 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { Present } from '../../contract/restore-checks.ts';
+import type { CurrentCluster } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
+import { findRecordChangeBlocker, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { earlierParameters } from '../../state/io/earlier-parameters.ts';
-import { hostsOf } from '../../state/published-parameter.ts';
-import { type CacheHere, isHostOf } from '../catalog.ts';
+import { endpointHosts } from '../../state/published-parameter.ts';
+import { isCacheHost, type LocalCache } from '../catalog.ts';
 import type { Finding } from '../checks/findings.ts';
-import { refugeOf } from '../checks/refuge.ts';
-import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
 import type { RestoreFacts } from '../restore/restore-facts.ts';
 import { dnsWarnings, newerBackupWarnings } from '../restore/warnings.ts';
 import { readBackups } from './read-backups.ts';
 
 /** Reads whatever ElastiCache reports about the cluster that clients use. Never rejects. */
-export const readPresent = async (
+export const readCurrentCluster = async (
   { clusters, topology }: Pick<BackupPorts, 'clusters' | 'topology'>,
   { region, id }: Cluster,
-): Promise<Present> => {
+): Promise<CurrentCluster> => {
   const [view, runs, member] = await Promise.all([
     attempt(() => clusters.read(id, region)).then(valueIfAnswered),
     attempt(() => clusters.engine(id, region)).then(valueIfAnswered),
@@ -34,7 +34,7 @@ export const readPresent = async (
   };
 };
 
-interface Planned extends CacheHere {
+interface WarningContext extends LocalCache {
   /** The parameter that clients follow. */
   readonly parameter: PublishedEndpoint | undefined;
 }
@@ -46,17 +46,17 @@ interface Planned extends CacheHere {
 export const findNewerBackup = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   { config }: Settings,
-  { here, name, cache, parameter, found }: Planned & Pick<RestoreFacts, 'found'>,
+  { here, name, cache, parameter, found }: WarningContext & Pick<RestoreFacts, 'found'>,
 ): Promise<readonly Finding[]> => {
-  const there = refugeOf(cache, here);
-  const abroad: typeof objects = {
+  const there = getRecoveryRegion(cache, here);
+  const remoteObjects: typeof objects = {
     ...objects,
     list: (bucket, prefix) => objects.list(bucket, prefix, there),
     read: (bucket, key) => objects.read(bucket, key, there),
   };
   const newest = await attempt(async () => {
-    const theirs = await readBackups({ objects: abroad }, { config, region: there }, name);
-    return newestBackup(doubtingLeftClusters(theirs, parameter))?.manifest;
+    const remoteBackups = await readBackups({ objects: remoteObjects }, { config, region: there }, name);
+    return findLatestGoodBackup(markAbandonedClusterBackups(remoteBackups, parameter))?.manifest;
   });
   return newerBackupWarnings(found, { cache, there, newest });
 };
@@ -65,21 +65,21 @@ export const findNewerBackup = async (
  * Checks whether the DNS record could be updated in a cutover. Used only in dry runs, because Route 53 may be down
  * along with a Region. Never rejects.
  */
-export const findDnsObstacle = async (
+export const checkDnsUpdatable = async (
   ports: Pick<BackupPorts, 'parameters' | 'records'>,
-  { here, name, cache, parameter }: Planned,
+  { here, name, cache, parameter }: WarningContext,
 ): Promise<readonly Finding[]> => {
   const { dns } = cache;
   if (dns === 'none') return [];
-  const obstacle = await attempt(async () => {
+  const blocker = await attempt(async () => {
     const [sets, earlier] = await Promise.all([
       ports.records.read(dns.zone, dns.record),
       earlierParameters(ports, here, name),
     ]);
-    const own = sets.flatMap(({ values }) => values).filter((host) => isHostOf(cache, host));
-    const known = [...earlier.flatMap(hostsOf), ...own];
+    const own = sets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
+    const known = [...earlier.flatMap(endpointHosts), ...own];
     const found = parameter && (await readDnsRecord(ports, { datastore: cache, parameter, known }));
-    return found && obstacleTo(ports, { datastore: cache }, found);
+    return found && findRecordChangeBlocker(ports, { datastore: cache }, found);
   });
-  return dnsWarnings(dns.record, obstacle);
+  return dnsWarnings(dns.record, blocker);
 };

@@ -2,35 +2,35 @@ import { ReconcileMemory } from '../../contract/journal.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Journal, Ports } from '../../ports.ts';
-import { askReleases } from '../../state/io/ask-releases.ts';
+import { queryReleases } from '../../state/io/query-releases.ts';
 import type { Observation } from '../../state/observation.ts';
-import { canonical } from '../../state/published-parameter.ts';
+import { canonicalJson } from '../../state/published-parameter.ts';
 import type { Releases } from '../../state/releases.ts';
 
-const noteKey = 'other releases';
-const Note = ReconcileMemory.pick({ datingSeenAt: true });
+const recordKey = 'other releases';
+const ReleasesRecord = ReconcileMemory.pick({ datingSeenAt: true });
 
 /**
  * Reads what the cache's other Region last reported about its release. A record that cannot be parsed is treated as
  * missing.
  */
 export const readReleases = async (journal: Journal, cache: string): Promise<Releases> =>
-  Note.safeParse(parseJson(await journal.readNote(cache, noteKey))).data ?? {};
+  ReleasesRecord.safeParse(parseJson(await journal.readNote(cache, recordKey))).data ?? {};
 
 /**
  * Updates that record. A Region that only has backups does not run `Reconcile`, so its `TouchCache` is queried instead.
  * Never rejects, because a failure must not hide an outage and the next pass will retry.
  */
-export const noteReleases = async (
+export const recordReleases = async (
   { clock, functions, journal, log }: Pick<Ports, 'clock' | 'functions' | 'journal' | 'log'>,
   { here, name, published }: Pick<Observation, 'here' | 'name' | 'published'>,
 ): Promise<void> => {
-  const isDatingIn = async (region: Region): Promise<boolean> =>
+  const usesClockEpochsIn = async (region: Region): Promise<boolean> =>
     (await functions.touch(name, { datastore: name, resolve: [] }, region)).datesMoves === true;
   try {
     const known = await readReleases(journal, name);
-    const releases = await askReleases(isDatingIn, { here, published, known, now: clock.now().getTime() });
-    if (canonical(releases) !== canonical(known)) await journal.keep(name, noteKey, canonical(releases));
+    const releases = await queryReleases(usesClockEpochsIn, { here, published, known, now: clock.now().getTime() });
+    if (canonicalJson(releases) !== canonicalJson(known)) await journal.keep(name, recordKey, canonicalJson(releases));
   } catch (error) {
     log.warn('could not record the release in the other Region', { name, reason: String(error) });
   }

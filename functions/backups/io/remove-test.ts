@@ -1,23 +1,27 @@
 import type { BackupPorts, ClusterView } from '../../backup-ports.ts';
 import { awsText } from '../../contract/advice.ts';
 import { partitionOf } from '../../contract/aws-regions.ts';
-import { testClusterOf } from '../../contract/backup-clusters.ts';
-import { namesIn } from '../../contract/deployment.ts';
+import { getTestClusterId } from '../../contract/backup-clusters.ts';
+import { deploymentNames } from '../../contract/deployment.ts';
 import { names } from '../../contract/names.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { attempt } from '../../shared/call-result.ts';
 import type { Finding } from '../checks/findings.ts';
-import { deletionOf } from '../deletion.ts';
+import { buildDeleteCommand } from '../deletion.ts';
 
-type Used = Pick<BackupPorts, 'clusters' | 'executions'>;
+type CleanupPorts = Pick<BackupPorts, 'clusters' | 'executions'>;
 
 /**
  * Deletes a restore test's cluster once its execution has ended, whatever the outcome. Returns a finding while such a
  * cluster exists. A cluster whose description does not identify a test of this cache is never deleted. Never rejects.
  */
-export const removeTest = async (ports: Used, settings: Settings, cache: string): Promise<readonly Finding[]> => {
+export const removeTestCluster = async (
+  ports: CleanupPorts,
+  settings: Settings,
+  cache: string,
+): Promise<readonly Finding[]> => {
   const { region, config } = settings;
-  const id = testClusterOf(config, cache);
+  const id = getTestClusterId(config, cache);
   const read = await attempt(() => ports.clusters.read(id));
   if (read.outcome !== 'answered') {
     const detail = `Could not check whether ${id} exists: ${read.detail}`;
@@ -30,12 +34,12 @@ export const removeTest = async (ports: Used, settings: Settings, cache: string)
     const todo = 'Add it under datastores and deploy. Tests will then use a different name.';
     return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
   }
-  if (!isTestOf(cluster, cache)) {
+  if (!isTestCluster(cluster, cache)) {
     const detail = `${id} exists in ${region} but was not created by a restore test. It will not be deleted, and tests cannot run`;
     const todo = 'Find its owner. Move its data to a cluster with a different name, and then delete it.';
     return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
   }
-  const left = await attempt(() => removeIfEnded(ports, { id, cluster, run: executionOf(settings, cluster) }));
+  const left = await attempt(() => removeIfEnded(ports, { id, cluster, run: getTestExecutionArn(settings, cluster) }));
   const why = left.outcome === 'answered' ? left.value : left.detail;
   if (why === undefined) return [];
   const detail = `${id} still exists after its test. It contains real data and incurs charges: ${why}`;
@@ -44,23 +48,23 @@ export const removeTest = async (ports: Used, settings: Settings, cache: string)
       reason: 'TestClusterLeft',
       subject: 'testCluster',
       detail,
-      todo: `Delete it: ${awsText(deletionOf({ region, id, kind: cluster.kind }))}`,
+      todo: `Delete it: ${awsText(buildDeleteCommand({ region, id, kind: cluster.kind }))}`,
     },
   ];
 };
 
-const isTestOf = ({ testedBy, backup }: ClusterView, cache: string): boolean =>
+const isTestCluster = ({ testedBy, backup }: ClusterView, cache: string): boolean =>
   testedBy !== undefined && backup?.startsWith(`${cache}-`) === true;
 
-const executionOf = ({ region, config }: Settings, { testedBy }: ClusterView): string =>
-  `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:execution:${namesIn(config).machine(names.restore)}:${testedBy}`;
+const getTestExecutionArn = ({ region, config }: Settings, { testedBy }: ClusterView): string =>
+  `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:execution:${deploymentNames(config).machine(names.restore)}:${testedBy}`;
 
 /**
  * Returns the reason that the cluster still exists, or undefined while its test is running. Step Functions may not list
  * a very new execution yet, but its cluster stays in `creating` for minutes.
  */
 const removeIfEnded = async (
-  { clusters, executions }: Used,
+  { clusters, executions }: CleanupPorts,
   { id, cluster, run }: { readonly id: string; readonly cluster: ClusterView; readonly run: string },
 ): Promise<string | undefined> => {
   if ((await executions.status(run)).state === 'running') return undefined;

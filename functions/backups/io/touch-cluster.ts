@@ -1,15 +1,15 @@
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { ShardReading } from '../../contract/touch.ts';
 import type { CallResult, Ports } from '../../ports.ts';
-import { whyFailed } from '../../shared/redis-errors.ts';
-import type { TouchOrder } from '../../state/io/touch-caches.ts';
+import { describeCommandFailure } from '../../shared/redis-errors.ts';
+import type { TouchOptions } from '../../state/io/touch-caches.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 
 /**
  * Returns the ports for checking one specific cluster. An IAM token is valid for only one cluster, which is the
  * Region's first by default.
  */
-export const loggingInTo = (
+export const withClusterCredentials = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
   { region, id }: Cluster,
 ): Pick<Ports, 'functions' | 'secrets'> => ({
@@ -23,11 +23,11 @@ export const loggingInTo = (
  */
 export const touchCluster = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
-  { id, ...order }: TouchOrder & { readonly id: string },
+  { id, ...request }: TouchOptions & { readonly id: string },
 ): Promise<CallResult<readonly (ShardReading & { readonly detail: string | undefined })[]>> => {
-  const touched = await touchCaches(loggingInTo(ports, { region: order.here, id }), order);
+  const touched = await touchCaches(withClusterCredentials(ports, { region: request.here, id }), request);
   if (touched.outcome !== 'answered') return touched;
   const { shards = [], refusal, detail } = { ...touched.value.local };
   if (shards.length > 0) return { outcome: 'answered', value: shards.map((shard) => ({ ...shard, detail })) };
-  return { outcome: 'unknown', detail: whyFailed({ refusal, detail }) };
+  return { outcome: 'unknown', detail: describeCommandFailure({ refusal, detail }) };
 };

@@ -2,25 +2,25 @@ import type { WatchPorts } from '../../backup-ports.ts';
 import { primaryLogLine } from '../../contract/names.ts';
 import { primaryRow } from '../../paging/primary-row.ts';
 import { compareCopies } from '../../publication/io/parameter.ts';
-import { failureKindOf, valueIfAnswered } from '../../shared/call-result.ts';
+import { classifyCallFailure, valueIfAnswered } from '../../shared/call-result.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import type { CacheHere } from '../catalog.ts';
+import type { LocalCache } from '../catalog.ts';
 import { withKnownSpares } from '../clusters.ts';
-import { ownClusterOf } from '../parameter/own-cluster.ts';
+import { findLocalCluster } from '../parameter/local-cluster.ts';
 import type { CacheObservation } from '../watch/observation.ts';
 import { claimsOwnCluster, planParameter } from '../watch/plan-parameter.ts';
 import type { PassPlan } from '../watch/plan-pass.ts';
-import { afterRecord, planPass } from '../watch/plan-pass.ts';
-import type { EndedPass } from '../watch/plan-problems.ts';
-import { inDoubt, isDoubted } from '../watch/plan-problems.ts';
-import { applyParameter, followRecord, repairCopies } from './apply.ts';
+import { applyDnsSync, planPass } from '../watch/plan-pass.ts';
+import type { CompletedCachePass } from '../watch/plan-problems.ts';
+import { hasUnconfirmedParameter, markUnconfirmed } from '../watch/plan-problems.ts';
+import { applyParameter, repairCopies, syncDnsRecord } from './apply.ts';
 import { cacheAvailability } from './availability.ts';
-import { type Configured, pageDifferences } from './differences.ts';
-import { pageAvailability, pageWithoutParameter, type Watched } from './notify.ts';
-import { judgeParameters, readClustersIn, readParameters } from './publish.ts';
+import { pageDifferences, type WithConfig } from './differences.ts';
+import { pageAvailability, pageWithoutParameter, type WatchedCache } from './notify.ts';
+import { evaluateCacheParameters, readParameters, readRegionClusters } from './publish.ts';
 import { recallEdited, recallParameter, traceClients } from './recall.ts';
-import { noteReleases } from './releases.ts';
-import { findRemovedSpare, noteSpares } from './spares.ts';
+import { recordReleases } from './releases.ts';
+import { findRemovedSpare, recordSpares } from './spares.ts';
 import { watchContents } from './watch-contents.ts';
 
 /**
@@ -29,27 +29,27 @@ import { watchContents } from './watch-contents.ts';
  */
 export const watchCache = async (
   ports: WatchPorts,
-  { config, batch, ...watched }: Omit<Watched, 'beganAt'>,
+  { config, batch, ...watched }: Omit<WatchedCache, 'beganAt'>,
 ): Promise<PassPlan['outcome']> => {
   const beganAt = ports.clock.now().getTime();
   const seen = await observe(ports, watched);
   const planned = planParameter(seen);
   await applyParameter(ports, seen, planned);
-  const [reported] = await Promise.all([noteSpares(ports, seen), noteReleases(ports, seen)]);
+  const [reported] = await Promise.all([recordSpares(ports, seen), recordReleases(ports, seen)]);
 
   // The test write uses the parameter, so the rest of the plan comes after the parameter's repair.
   const { parameter, confirmed } = planned;
   const availability = parameter && (await cacheAvailability(ports, { ...watched, parameter, remember: true }));
   const pass = { ...seen, ...planned, availability };
   const plan = planPass(pass);
-  const followed = plan.record ? await followRecord(ports, seen, plan.record) : {};
+  const followed = plan.record ? await syncDnsRecord(ports, seen, plan.record) : {};
   // Pages suggest only the spares that a run would use.
   const cache = withKnownSpares(seen.cache, { reported, inUse: plan.checked });
   await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, config, cache, batch, beganAt });
   // This comes after the pages, so that a rejected write cannot hide an outage.
   if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, seen, confirmed);
   // The Route 53 control plane may be down for as long as a Region is. Any other failure triggers `caches-unwatched`.
-  if (followed.failure !== undefined && failureKindOf(followed.failure) !== 'dark') throw followed.failure;
+  if (followed.failure !== undefined && classifyCallFailure(followed.failure) !== 'dark') throw followed.failure;
   return plan.outcome;
 };
 
@@ -57,33 +57,40 @@ export const watchCache = async (
  * A datastore's backup copy has no clients to monitor. However, Lambda reclaims the network interfaces of a function
  * that is idle for weeks, and a backup or a restore needs `TouchCache` immediately.
  */
-export const watchCopy = async (ports: WatchPorts, { here, name, cache }: CacheHere): Promise<PassPlan['outcome']> => {
+export const watchCopy = async (ports: WatchPorts, { here, name, cache }: LocalCache): Promise<PassPlan['outcome']> => {
   await touchCaches(ports, { here, name, datastore: cache, resolve: [] });
   return 'nothing to publish';
 };
 
-const observe = async (ports: WatchPorts, watched: CacheHere): Promise<CacheObservation> => {
+const observe = async (ports: WatchPorts, watched: LocalCache): Promise<CacheObservation> => {
   const { here, cache } = watched;
-  const [stored, clusters] = await Promise.all([readParameters(ports, watched), readClustersIn(ports, cache, here)]);
+  const [stored, clusters] = await Promise.all([
+    readParameters(ports, watched),
+    readRegionClusters(ports, cache, here),
+  ]);
   const recalled = await recallParameter(ports, watched, stored);
   const [judged, removedSpare, copies] = await Promise.all([
-    judgeParameters(ports, recalled, clusters).then((found) =>
+    evaluateCacheParameters(ports, recalled, clusters).then((found) =>
       recallEdited(ports, recalled, { judged: found, clusters }),
     ),
     findRemovedSpare(ports.journal, watched, valueIfAnswered(recalled.noted)),
     compareCopies(ports.parameters, { here, datastore: cache, parameter: valueIfAnswered(stored.get(here)) }),
   ]);
-  const own = ownClusterOf({ ...recalled, judged, clusters });
+  const own = findLocalCluster({ ...recalled, judged, clusters });
   const seen = { ...recalled, judged, clusters, own, removedSpare, copies, now: ports.clock.now() };
   return claimsOwnCluster(seen) ? { ...seen, traced: await traceClients(ports, recalled) } : seen;
 };
 
 /** Pages an outage, any differences, and a key loss. */
-const notify = async (ports: WatchPorts, pass: EndedPass & PassPlan & Configured, watched: Watched): Promise<void> => {
+const notify = async (
+  ports: WatchPorts,
+  pass: CompletedCachePass & PassPlan & WithConfig,
+  watched: WatchedCache,
+): Promise<void> => {
   const { parameter, published, checked, followed, own } = pass;
   if (!parameter) await pageWithoutParameter(ports, { ...watched, published });
-  const availability = pass.availability && afterRecord(pass.availability, followed);
-  let hasDoubt: boolean;
+  const availability = pass.availability && applyDnsSync(pass.availability, followed);
+  let hasUnconfirmed: boolean;
   try {
     if (checked && availability)
       await pageAvailability(ports, watched, {
@@ -91,13 +98,16 @@ const notify = async (ports: WatchPorts, pass: EndedPass & PassPlan & Configured
         inUse: checked,
         own,
         movedAt: parameter?.promotedAt,
-        hasDoubt: isDoubted(pass),
+        hasUnconfirmed: hasUnconfirmedParameter(pass),
       });
   } finally {
-    hasDoubt = await pageDifferences(ports, { ...pass, ...watched, availability });
-    const told = availability && hasDoubt ? inDoubt(availability) : availability;
-    if (pass.config.dashboard) ports.log.info(primaryLogLine, primaryRow({ ...pass, availability: told }));
+    hasUnconfirmed = await pageDifferences(ports, { ...pass, ...watched, availability });
+    const shown = availability && hasUnconfirmed ? markUnconfirmed(availability) : availability;
+    if (pass.config.dashboard) ports.log.info(primaryLogLine, primaryRow({ ...pass, availability: shown }));
   }
   if (checked && availability)
-    await watchContents(ports, pass, { ...pass, availability: hasDoubt ? inDoubt(availability) : availability });
+    await watchContents(ports, pass, {
+      ...pass,
+      availability: hasUnconfirmed ? markUnconfirmed(availability) : availability,
+    });
 };

@@ -4,13 +4,13 @@ import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { highestOf, isGarbled, namesEndpointsOf } from '../../state/published-parameter.ts';
-import { type CacheHere, isUsable } from '../catalog.ts';
-import { isSame } from '../clusters.ts';
-import type { OwnClusters } from './own-cluster.ts';
-import { isAbsent, type Judged } from './trust.ts';
+import { isGarbled, matchesEndpoints, withHighestEpoch } from '../../state/published-parameter.ts';
+import { isUsable, type LocalCache } from '../catalog.ts';
+import { isSameCluster } from '../clusters.ts';
+import type { LocalClusters } from './local-cluster.ts';
+import { type EvaluatedParameter, isAbsent } from './trust.ts';
 
 /**
  * A parameter can be deleted, corrupted or overwritten with an older value. None of these moves clients, because each
@@ -29,30 +29,32 @@ export const isLost = (own: PublishedResult | undefined, noted: PublishedEndpoin
  */
 export const isObsolete = (
   noted: PublishedEndpoint,
-  { here, cache, member }: Omit<CacheHere, 'name'> & { readonly member: CallResult<MemberView> | undefined },
+  { here, cache, member }: Omit<LocalCache, 'name'> & { readonly member: CallResult<MemberView> | undefined },
 ): boolean => {
   if (!member) return cache.replicationGroups[noted.primaryRegion] === undefined;
   if (member.outcome !== 'answered') return isAbsent(member);
   const isRenewed = noted.primaryRegion === here && isUsable(member.value.status);
-  return !isRenewed && !namesEndpointsOf(noted, member.value, noted.tls);
+  return !isRenewed && !matchesEndpoints(noted, member.value, noted.tls);
 };
 
-interface Earlier extends Omit<CacheHere, 'name'> {
+interface ParameterHistory extends Omit<LocalCache, 'name'> {
   /** The recorded value and the earlier versions of this Region's parameter. */
   readonly values: readonly PublishedEndpoint[];
-  readonly clusters: OwnClusters;
+  readonly clusters: LocalClusters;
 }
 
 /**
  * Returns the value that a refuted edit replaced, if it points to a cluster in this Region. The other Region may not
  * have copied it yet, and its older value would send clients back to the cluster that they left.
  */
-export const replacedByEdit = ({ here, cache, values, clusters }: Earlier): Judged | undefined => {
+export const replacedByEdit = ({ here, cache, values, clusters }: ParameterHistory): EvaluatedParameter | undefined => {
   const isReal = (value: PublishedEndpoint): boolean => {
-    const member = valueIfAnswered(clusters.find((each) => isSame(each, clusterNamedBy(cache, value)))?.member);
-    return member !== undefined && namesEndpointsOf(value, member, cache.access.tls);
+    const member = valueIfAnswered(
+      clusters.find((each) => isSameCluster(each, getPublishedCluster(cache, value)))?.member,
+    );
+    return member !== undefined && matchesEndpoints(value, member, cache.access.tls);
   };
-  const parameter = highestOf(values.filter((value) => value.primaryRegion !== here || isReal(value)));
+  const parameter = withHighestEpoch(values.filter((value) => value.primaryRegion !== here || isReal(value)));
   return parameter?.primaryRegion === here ? { region: here, parameter, verdict: 'confirmed' } : undefined;
 };
 
@@ -74,7 +76,7 @@ export interface Traces {
  * For a Region that cannot find a parameter anywhere, returns the evidence that clients may have left its cluster.
  * Undefined if there is none, as in a first deployment.
  */
-export const whyClientsMayHaveLeft = ({ there, member, noted, address, recordEpoch }: Traces): string | undefined => {
+export const findCutoverEvidence = ({ there, member, noted, address, recordEpoch }: Traces): string | undefined => {
   if (member && isAbsent(member)) return undefined;
   const last = valueIfAnswered(noted);
   if (recordEpoch?.region === there && (!last || compareEpochs(recordEpoch, last.epoch) > 0))

@@ -7,20 +7,20 @@ import { hasForeignHost } from '../../publication/edits.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { isNoSuchCluster } from '../../shared/errors.ts';
-import { groupIdOf } from '../../shared/host.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
+import { clusterIdFromHost } from '../../shared/host.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { highestOf, namesEndpointsOf, samePublished, targetOf } from '../../state/published-parameter.ts';
-import { isSame } from '../clusters.ts';
+import { getTargetHost, matchesEndpoints, samePublished, withHighestEpoch } from '../../state/published-parameter.ts';
+import { isSameCluster } from '../clusters.ts';
 
 /** One Region's parameter value. Users can write to it, so it is trusted only as far as other sources confirm it. */
-export interface Found {
+export interface RegionParameter {
   readonly region: Region;
   readonly parameter: PublishedEndpoint;
 }
 
 /** `why` completes a sentence about the parameter. */
-export type Verdict =
+export type ParameterVerdict =
   /** The value may be copied. */
   | { readonly verdict: 'confirmed' }
   /** A source is not responding. The value is trusted but not copied. */
@@ -36,9 +36,9 @@ export type Verdict =
    */
   | { readonly verdict: 'refuted'; readonly why: string; readonly replaced?: PublishedEndpoint };
 
-export type Judged = Found & Verdict;
-export type Doubted = Extract<Judged, { readonly why: string }>;
-type Contradicted = Extract<Judged, { readonly verdict: 'disowned' | 'refuted' }>;
+export type EvaluatedParameter = RegionParameter & ParameterVerdict;
+export type SuspectParameter = Extract<EvaluatedParameter, { readonly why: string }>;
+type ContradictedParameter = Extract<EvaluatedParameter, { readonly verdict: 'disowned' | 'refuted' }>;
 
 /** The sources in the Region that a parameter points to. */
 interface Sources {
@@ -56,38 +56,43 @@ interface Sources {
  * A parameter is confirmed if the Region that it points to published it and ElastiCache in that Region reports its
  * endpoints (N15, N23). A Region whose parameter was deleted or corrupted cannot contradict a copy. Pure.
  */
-export const judgeParameter = (parameter: PublishedEndpoint, sources: Sources): Verdict => {
+export const evaluateCacheParameter = (parameter: PublishedEndpoint, sources: Sources): ParameterVerdict => {
   const { cache, published, earlier } = sources;
-  const there = parameter.primaryRegion;
-  if (cache.replicationGroups[there] === undefined) return refuted(`the configuration has no cluster in ${there}`);
-  const theirs = published.get(there);
-  const original = valueIfAnswered(theirs);
-  const verdict = judgeEndpoints(parameter, sources);
+  const targetRegion = parameter.primaryRegion;
+  if (cache.replicationGroups[targetRegion] === undefined)
+    return refuted(`the configuration has no cluster in ${targetRegion}`);
+  const remote = published.get(targetRegion);
+  const original = valueIfAnswered(remote);
+  const verdict = evaluateEndpoints(parameter, sources);
   const isDisowned = original !== undefined && ![original, ...earlier].some((each) => samePublished(each, parameter));
   if (isDisowned && verdict.verdict !== 'refuted')
-    return { verdict: 'disowned', why: `${there} did not publish that value` };
-  const replaced = isForeign(parameter) && highestOf(earlier.filter((each) => !isForeign(each)));
+    return { verdict: 'disowned', why: `${targetRegion} did not publish that value` };
+  const replaced = isForeign(parameter) && withHighestEpoch(earlier.filter((each) => !isForeign(each)));
   if (verdict.verdict === 'refuted' && replaced) return { ...verdict, replaced };
-  if (verdict.verdict !== 'confirmed' || !theirs || theirs.outcome === 'answered' || 'garbled' in theirs)
+  if (verdict.verdict !== 'confirmed' || !remote || remote.outcome === 'answered' || 'garbled' in remote)
     return verdict;
-  return unknown(`the parameter in ${there} cannot be read: ${theirs.detail}`);
+  return unknown(`the parameter in ${targetRegion} cannot be read: ${remote.detail}`);
 };
 
 /**
  * Whether the host is one that no restore would publish. Any other host may belong to a deleted cluster or to another
  * configuration.
  */
-export const isForeign = (parameter: PublishedEndpoint): boolean => groupIdOf(targetOf(parameter)) === undefined;
+export const isForeign = (parameter: PublishedEndpoint): boolean =>
+  clusterIdFromHost(getTargetHost(parameter)) === undefined;
 
-const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, noted, member }: Sources): Verdict => {
-  const there = parameter.primaryRegion;
-  const { id } = clusterNamedBy(cache, parameter);
-  const isMove = noted !== undefined && noted.primaryRegion !== there;
+const evaluateEndpoints = (
+  parameter: PublishedEndpoint,
+  { cache, published, noted, member }: Sources,
+): ParameterVerdict => {
+  const targetRegion = parameter.primaryRegion;
+  const { id } = getPublishedCluster(cache, parameter);
+  const isMove = noted !== undefined && noted.primaryRegion !== targetRegion;
   // A Region may be unresponsive for hours, and a false cutover would disqualify the active cluster's backups for that
   // whole time.
-  if (isMove && member?.outcome !== 'answered' && hasForeignHost(parameter, targetOf(noted)))
+  if (isMove && member?.outcome !== 'answered' && hasForeignHost(parameter, getTargetHost(noted)))
     return refuted('a restore never publishes a host outside ElastiCache');
-  if (!member) return unknown(`${there} is not responding`);
+  if (!member) return unknown(`${targetRegion} is not responding`);
   if (isAbsent(member)) {
     // If every Region agrees, clients were moved there before the cluster was deleted. An operator decides what to do
     // next.
@@ -96,15 +101,16 @@ const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, noted,
       .every((each) => !each || samePublished(each, parameter));
     // An unreadable Region does not count as agreeing. Without the journal, only the host can reveal an edit.
     const isNew =
-      (noted ? !isSame(clusterNamedBy(cache, noted), { region: there, id }) : isForeign(parameter)) &&
-      [...published.values()].some(({ outcome }) => outcome !== 'answered');
-    return (isShared && !isNew ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
+      (noted
+        ? !isSameCluster(getPublishedCluster(cache, noted), { region: targetRegion, id })
+        : isForeign(parameter)) && [...published.values()].some(({ outcome }) => outcome !== 'answered');
+    return (isShared && !isNew ? unknown : refuted)(`there is no cluster ${id} in ${targetRegion}`);
   }
-  if (member.outcome !== 'answered') return unknown(`${id} in ${there} cannot be read: ${member.detail}`);
+  if (member.outcome !== 'answered') return unknown(`${id} in ${targetRegion} cannot be read: ${member.detail}`);
   if (cache.access.tls && !parameter.tls) return refuted('it disables TLS, which the configuration requires');
   // When TLS is enabled, the Regions are deployed one at a time, so a parameter may specify TLS before the local
   // configuration does.
-  return namesEndpointsOf(parameter, member.value, parameter.tls)
+  return matchesEndpoints(parameter, member.value, parameter.tls)
     ? { verdict: 'confirmed' }
     : refuted(`ElastiCache reports different endpoints for ${id}`);
 };
@@ -113,32 +119,32 @@ const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, noted,
 export const isAbsent = (member: CallResult<MemberView>): boolean =>
   member.outcome === 'refused' && isNoSuchCluster(member.code);
 
-const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
-const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });
+const refuted = (why: string): ParameterVerdict => ({ verdict: 'refuted', why });
+const unknown = (why: string): ParameterVerdict => ({ verdict: 'unknown', why });
 
 /** Whether a parameter is stored in the Region that it points to. Otherwise it is a copy. */
-export const isOriginal = ({ region, parameter }: Found): boolean => region === parameter.primaryRegion;
+export const isOriginal = ({ region, parameter }: RegionParameter): boolean => region === parameter.primaryRegion;
 
 /** Sorts the highest epoch first. Within an epoch, the original comes before its copy. */
-const highestFirst = (a: Found, b: Found): number =>
+const highestFirst = (a: RegionParameter, b: RegionParameter): number =>
   compareEpochs(b.parameter.epoch, a.parameter.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
 
 /** Whether a source that responded contradicts a parameter. */
-export const isContradicted = (judged: Judged): judged is Contradicted =>
-  judged.verdict === 'disowned' || judged.verdict === 'refuted';
+export const isContradicted = (evaluated: EvaluatedParameter): evaluated is ContradictedParameter =>
+  evaluated.verdict === 'disowned' || evaluated.verdict === 'refuted';
 
 /** Returns the parameter that determines which cluster clients should use: the highest one that nothing contradicts. */
-export const believedOf = (judged: readonly Judged[]): Judged | undefined =>
-  judged.toSorted(highestFirst).find((each) => !isContradicted(each));
+export const findTrustedParameter = (evaluated: readonly EvaluatedParameter[]): EvaluatedParameter | undefined =>
+  evaluated.toSorted(highestFirst).find((each) => !isContradicted(each));
 
 /** Returns a contradicted parameter that no higher one has superseded. Clients that read it still follow it. */
-export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => {
-  const believed = believedOf(judged);
-  return judged
+export const findMisleadingParameter = (evaluated: readonly EvaluatedParameter[]): SuspectParameter | undefined => {
+  const trusted = findTrustedParameter(evaluated);
+  return evaluated
     .filter(isContradicted)
-    .find(({ parameter }) => !believed || compareEpochs(parameter.epoch, believed.parameter.epoch) >= 0);
+    .find(({ parameter }) => !trusted || compareEpochs(parameter.epoch, trusted.parameter.epoch) >= 0);
 };
 
 /** Describes a suspect parameter in one sentence, without a leading capital or a full stop. */
-export const doubtOf = ({ region, parameter, why }: Doubted): string =>
-  `the parameter in ${region} points to ${targetOf(parameter)} (epoch ${formatEpoch(parameter.epoch)}), but ${why}`;
+export const describeSuspectParameter = ({ region, parameter, why }: SuspectParameter): string =>
+  `the parameter in ${region} points to ${getTargetHost(parameter)} (epoch ${formatEpoch(parameter.epoch)}), but ${why}`;

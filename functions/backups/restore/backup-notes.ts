@@ -1,17 +1,17 @@
 import type { Manifest } from '../../contract/manifest.ts';
-import { dateOf, durationOf } from '../../shared/time.ts';
+import { formatDateTime, formatDuration } from '../../shared/time.ts';
 import { boundText } from '../advice/expiry.ts';
-import { drainedQueueLines } from '../advice/words.ts';
-import { doubtAbout, type FoundBackup, whyTooSmall } from '../choose-backup.ts';
-import { boundAt, isMostlyExpired } from '../contents.ts';
+import { drainedQueueLines } from '../advice/messages.ts';
+import { checkKeyCountDrop, checkSizeDrop, type FoundBackup } from '../choose-backup.ts';
+import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 import type { RestoreFacts } from './restore-facts.ts';
 
 /** Returns the notes to read before restoring a backup. */
-export const notesOn = (manifest: Manifest, { now, test, request, found }: RestoreFacts): readonly string[] => {
+export const getBackupNotes = (manifest: Manifest, { now, test, request, found }: RestoreFacts): readonly string[] => {
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
   return [
-    `The backup ${backup} contains data as of ${dateOf(dataFrom)} (${durationOf(ageMs)} old${request.dryRun ? '' : ' when the run began'}).`,
+    `The backup ${backup} contains data as of ${formatDateTime(dataFrom)} (${formatDuration(ageMs)} old${request.dryRun ? '' : ' when the run began'}).`,
     ...(test
       ? []
       : ['All later writes are missing. Keys that were deleted later come back, so completed jobs run again.']),
@@ -22,7 +22,7 @@ export const notesOn = (manifest: Manifest, { now, test, request, found }: Resto
 };
 
 /** Returns the advice for a requested backup that does not exist. */
-export const notesOnMissing = ({ request: { backup }, found }: RestoreFacts): readonly string[] =>
+export const getMissingBackupNotes = ({ request: { backup }, found }: RestoreFacts): readonly string[] =>
   backup === undefined || found.some(({ name }) => name === backup)
     ? []
     : [
@@ -33,11 +33,11 @@ export const notesOnMissing = ({ request: { backup }, found }: RestoreFacts): re
 const hasShrunkSince = (chosen: Manifest, { manifest: later }: FoundBackup): boolean =>
   later?.doubt !== undefined &&
   later.dataFrom > chosen.dataFrom &&
-  (doubtAbout(later.keys, chosen) ?? whyTooSmall(later, chosen)) !== undefined;
+  (checkKeyCountDrop(later.keys, chosen) ?? checkSizeDrop(later, chosen)) !== undefined;
 
 const keysNote = (manifest: Manifest, ageMs: number): string => {
   const { keys, expiring } = manifest;
-  const bound = boundAt(manifest, ageMs);
+  const bound = getRemainingKeysBound(manifest, ageMs);
   if (keys === undefined) return 'The keys in the backup were not counted.';
   if (!bound) return `The backup has ${keys} keys, but it is unknown how many have expired.`;
   if (expiring === 0) return `The backup has ${keys} keys, none of which have a TTL.`;

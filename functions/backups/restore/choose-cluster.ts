@@ -14,7 +14,7 @@ export interface Candidate {
   readonly isUnknown: boolean;
 }
 
-export interface Choice {
+export interface ClusterChoiceInput {
   readonly request: Pick<RestoreRequest, 'clusterId' | 'existing'>;
   /** The first ID, followed by the spare. */
   readonly candidates: readonly [Candidate, ...Candidate[]];
@@ -26,7 +26,7 @@ export interface Choice {
   readonly isBesideRun: boolean;
 }
 
-export interface Chosen extends Candidate {
+export interface ChosenCluster extends Candidate {
   /** The request must specify one of the two clusters. */
   readonly isAmbiguous?: true;
 }
@@ -35,32 +35,37 @@ export interface Chosen extends Candidate {
  * Chooses the cluster that a run works on. A restarted run must choose the same cluster, however far its first attempt
  * got, so a cluster that a restore has already started takes priority over a free ID. Pure.
  */
-export const chooseCluster = (choice: Choice): Chosen => {
+export const chooseCluster = (choice: ClusterChoiceInput): ChosenCluster => {
   const { request, candidates } = choice;
-  const asked = candidates.find(({ id }) => id === request.clusterId);
-  return asked ?? (request.existing ? toMoveTo(candidates) : toCreate(choice)) ?? candidates[0];
+  const requested = candidates.find(({ id }) => id === request.clusterId);
+  return requested ?? (request.existing ? chooseExisting(candidates) : chooseForRestore(choice)) ?? candidates[0];
 };
 
 /**
  * Repeating a command must not move the clients back, so with two clusters, only one that is waiting for clients is
  * chosen.
  */
-const toMoveTo = (candidates: readonly Candidate[]): Chosen | undefined => {
+const chooseExisting = (candidates: readonly Candidate[]): ChosenCluster | undefined => {
   const [one, other] = candidates.filter(({ cluster }) => cluster);
   if (!one || !other) return one;
   const [waiting, second] = [one, other].filter((each) => each.isUsed === false && awaitsClients(each));
   return waiting && !second ? waiting : { ...one, isAmbiguous: true };
 };
 
-const toCreate = ({ candidates, backup, isUnpublished, isBesideRun }: Choice): Candidate | undefined => {
-  const isBegun = (each: Candidate): boolean =>
+const chooseForRestore = ({
+  candidates,
+  backup,
+  isUnpublished,
+  isBesideRun,
+}: ClusterChoiceInput): Candidate | undefined => {
+  const isStarted = (each: Candidate): boolean =>
     each.cluster?.status === 'creating' || (awaitsClients(each) && (isBesideRun || each.cluster?.backup === backup));
   // Clients may be using any existing cluster. A run on that ID stops and explains why.
-  const mayBeUsed = isUnpublished ? candidates.find((each) => each.cluster && !isBegun(each)) : undefined;
+  const mayBeUsed = isUnpublished ? candidates.find((each) => each.cluster && !isStarted(each)) : undefined;
   const usable = candidates.filter(({ isUnknown }) => !isUnknown);
   // Prefer recreating a deleted cluster under its old ID, so that clients with a hard-coded host recover too.
   const free = usable.filter(({ cluster }) => !cluster).sort((a, b) => Number(b.isNamed) - Number(a.isNamed));
-  return mayBeUsed ?? usable.find(isBegun) ?? free[0] ?? usable.find(({ isNamed }) => !isNamed);
+  return mayBeUsed ?? usable.find(isStarted) ?? free[0] ?? usable.find(({ isNamed }) => !isNamed);
 };
 
 /** Whether a restore created the cluster and no client has used it yet. */

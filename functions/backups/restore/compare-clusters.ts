@@ -6,10 +6,10 @@ import type { CallResult } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
 import { describeRefusal } from '../../shared/redis-errors.ts';
-import { dateOf, hourMs, minuteMs } from '../../shared/time.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
+import { formatDateTime, hourMs, minuteMs } from '../../shared/time.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
 import type { FoundBackup } from '../choose-backup.ts';
-import { isSame } from '../clusters.ts';
+import { isSameCluster } from '../clusters.ts';
 import { ownKeysPerShard } from '../contents.ts';
 
 /**
@@ -17,34 +17,34 @@ import { ownKeysPerShard } from '../contents.ts';
  */
 
 /** A cluster with its current key count. */
-export interface Counted extends Cluster {
+export interface CountedCluster extends Cluster {
   readonly count: CallResult<{ readonly keys: number; readonly shards: number }>;
   /** The error code, if a test write was attempted and rejected. */
   readonly refusal?: string | undefined;
 }
 
 /** Describes a cluster's key count in one sentence. */
-export const keysLine = ({ region, id, count, refusal }: Counted): string => {
+export const keysLine = ({ region, id, count, refusal }: CountedCluster): string => {
   if (count.outcome !== 'answered')
     return `Cannot currently count the keys in ${id} in ${region}: ${count.detail.replace(/\.$/, '')}.`;
-  const but = refusal === undefined ? '' : `, but returns ${describeRefusal({ refusal })}`;
-  return `${id} in ${region} currently holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'}${but}.`;
+  const refusalNote = refusal === undefined ? '' : `, but returns ${describeRefusal({ refusal })}`;
+  return `${id} in ${region} currently holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'}${refusalNote}.`;
 };
 
 /** Whether a cluster is known to have fewer than half as many keys as another. */
-export const holdsFarLess = (cluster: Counted, other: Counted): boolean => {
+export const holdsFarLess = (cluster: CountedCluster, other: CountedCluster): boolean => {
   const [ours, theirs] = [valueIfAnswered(cluster.count), valueIfAnswered(other.count)];
   return ours !== undefined && theirs !== undefined && isFarLess(ours.keys, theirs);
 };
 
-export const isEmpty = ({ count }: Counted): boolean =>
+export const isEmpty = ({ count }: CountedCluster): boolean =>
   count.outcome === 'answered' && count.value.keys <= ownKeysPerShard * count.value.shards;
 
 const isFarLess = (keys: number, other: { readonly keys: number; readonly shards: number }): boolean =>
   keys * 2 < other.keys - ownKeysPerShard * other.shards;
 
 /** The known facts about a cluster that clients do not use. */
-interface Leftover {
+interface UnusedCluster {
   /** The backup that it was restored from. */
   readonly origin: string | undefined;
   /** Whether clients have used it. Undefined if its Region's journal was not read. */
@@ -54,7 +54,7 @@ interface Leftover {
   readonly found: readonly FoundBackup[];
 }
 
-interface Moves {
+interface ParameterHistory {
   readonly cache: WithClusters;
   readonly parameter: PublishedEndpoint;
   /** Earlier versions of this Region's parameter, latest first. */
@@ -65,14 +65,17 @@ interface Moves {
  * Returns when clients left a cluster. They may have moved again since. If no version points to the cluster, they left
  * before the oldest version.
  */
-export const leftAt = (cluster: Cluster, { cache, parameter, earlier }: Moves): string | undefined => {
+export const findDepartureTime = (
+  cluster: Cluster,
+  { cache, parameter, earlier }: ParameterHistory,
+): string | undefined => {
   const versions = [parameter, ...earlier.filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) < 0)];
-  const last = versions.findIndex((each) => isSame(clusterNamedBy(cache, each), cluster));
+  const last = versions.findIndex((each) => isSameCluster(getPublishedCluster(cache, each), cluster));
   return versions.at(last > 0 ? last - 1 : last)?.promotedAt;
 };
 
 /** Returns the time after which an unused cluster is missing client writes, or undefined if it cannot be determined. */
-export const dataTimeOf = ({ origin, isUsed, promotedAt, found }: Leftover): string | undefined => {
+export const getDataTime = ({ origin, isUsed, promotedAt, found }: UnusedCluster): string | undefined => {
   if (origin === undefined) return promotedAt;
   // The backup may have been deleted since, but its name contains the minute in which its run began.
   const named = origin.replace(/^.*-(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)$/, '$1-$2-$3T$4:$5:00.000Z');
@@ -82,28 +85,31 @@ export const dataTimeOf = ({ origin, isUsed, promotedAt, found }: Leftover): str
 };
 
 /** A restore is recorded within this time after the parameter changes. */
-const notedWithinMs = 10 * minuteMs;
+const recordedWithinMs = 10 * minuteMs;
 
 /**
  * Returns the backup that clients were rolled back to when they left an unused cluster, if any. The cluster then
  * contains the data that the rollback discarded.
  */
-export const rolledBackTo = (leftover: Leftover): string | undefined => {
-  const { promotedAt, found } = leftover;
-  if (promotedAt === undefined || dataTimeOf(leftover) !== promotedAt) return undefined;
+export const findRollbackBackup = (unused: UnusedCluster): string | undefined => {
+  const { promotedAt, found } = unused;
+  if (promotedAt === undefined || getDataTime(unused) !== promotedAt) return undefined;
   return found
     .flatMap(({ rollback }) => rollback ?? [])
-    .find(({ usedAt }) => usedAt >= promotedAt && Date.parse(usedAt) - Date.parse(promotedAt) < notedWithinMs)?.backup;
+    .find(({ usedAt }) => usedAt >= promotedAt && Date.parse(usedAt) - Date.parse(promotedAt) < recordedWithinMs)
+    ?.backup;
 };
 
 /** Describes a cluster's missing writes in one sentence. */
 export const ageLine = (id: string, dataFrom: string): string =>
-  `${id} is missing all writes since ${dateOf(dataFrom)}, unless you have copied them.`;
+  `${id} is missing all writes since ${formatDateTime(dataFrom)}, unless you have copied them.`;
 
 /** Mentions any backup that was created after clients left a cluster, however soon after. */
-export const newerLines = (backup: Manifest | undefined, dataFrom: string): readonly string[] =>
+export const newerBackupLines = (backup: Manifest | undefined, dataFrom: string): readonly string[] =>
   backup && Date.parse(backup.dataFrom) > Date.parse(dataFrom)
-    ? [`The backup ${backup.backup} is newer. It contains the data that clients had at ${dateOf(backup.dataFrom)}.`]
+    ? [
+        `The backup ${backup.backup} is newer. It contains the data that clients had at ${formatDateTime(backup.dataFrom)}.`,
+      ]
     : [];
 
 /**
@@ -114,8 +120,8 @@ export const isMuchNewer = (backup: Manifest, dataFrom: string): boolean =>
   Date.parse(backup.dataFrom) - Date.parse(dataFrom) > hourMs;
 
 export interface Move {
-  readonly from: Counted;
-  readonly to: Counted;
+  readonly from: CountedCluster;
+  readonly to: CountedCluster;
   /** The latest backup, which substitutes for a cluster that cannot be counted. */
   readonly backup: Manifest | undefined;
   /** The backup that the `to` cluster was restored from. */
@@ -130,7 +136,7 @@ export interface Move {
 export const farLess = 'less than half';
 
 /** Returns the risk that an operator must accept before clients are moved, or undefined if there is none. */
-export const whyRisky = ({ from, to, backup, origin, dataFrom, leftFor }: Move): string | undefined => {
+export const describeCutoverRisk = ({ from, to, backup, origin, dataFrom, leftFor }: Move): string | undefined => {
   const keys = valueIfAnswered(to.count)?.keys;
   if (keys === undefined) return `the contents of ${to.id} are unknown`;
   if (leftFor === emptyOrigin) return `clients left ${to.id} for an empty cache and would get its old keys back`;
@@ -141,7 +147,7 @@ export const whyRisky = ({ from, to, backup, origin, dataFrom, leftFor }: Move):
   if (from.count.code === 'WRONGPASS')
     return `${to.id} has a different password from ${from.id}, so it may reject the clients`;
   if (backup && dataFrom !== undefined && isMuchNewer(backup, dataFrom))
-    return `${to.id} is missing all writes since ${dateOf(dataFrom)}, while the backup ${backup.backup} includes them up to ${dateOf(backup.dataFrom)}`;
+    return `${to.id} is missing all writes since ${formatDateTime(dataFrom)}, while the backup ${backup.backup} includes them up to ${formatDateTime(backup.dataFrom)}`;
   if (backup?.keys === undefined) return undefined;
   // A new restore of the same backup would also be missing the expired keys.
   const expected = backup.keys - (origin === backup.backup ? (backup.expiring ?? 0) : 0);

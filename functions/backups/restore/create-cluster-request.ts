@@ -1,14 +1,14 @@
 import { partitionOf } from '../../contract/aws-regions.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
-import { traitsOf } from '../../contract/kinds.ts';
+import { getKindTraits } from '../../contract/kinds.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Engine } from '../../contract/manifest.ts';
 import { KeptSettings, type Manifest } from '../../contract/manifest.ts';
-import type { ClusterOrder } from '../../contract/restore.ts';
+import type { CreateClusterRequest } from '../../contract/restore.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
 import { withUpgrade } from './engine.ts';
 
-interface Wanted {
+interface CreateOptions {
   readonly cache: BackedUpCache;
   readonly region: string;
   readonly nodeType?: string | undefined;
@@ -19,17 +19,17 @@ interface Wanted {
    * The ID, if it is not the Region's first one. The ID and `testedBy` are the only differences between a test and a
    * real restore.
    */
-  readonly made?: Pick<ClusterOrder, 'replicationGroupId' | 'testedBy'> | undefined;
+  readonly made?: Pick<CreateClusterRequest, 'replicationGroupId' | 'testedBy'> | undefined;
 }
 
 /**
  * Builds the create request for a cluster that is restored from a backup. Undefined if the Region has no restore
  * settings. Pure.
  */
-export const clusterOrder = (
+export const buildCreateRequest = (
   backup: Pick<CompleteBackup, 'manifest' | 'bucket'>,
-  { cache, region, nodeType: asked, runs, empty, made }: Wanted,
-): ClusterOrder | undefined => {
+  { cache, region, nodeType: asked, runs, empty, made }: CreateOptions,
+): CreateClusterRequest | undefined => {
   const [manifest, bucket] = [withUpgrade(backup.manifest, runs), backup.bucket];
   const { [region]: settings } = cache.restore;
   const { [region]: replicationGroupId } = cache.replicationGroups;
@@ -39,26 +39,26 @@ export const clusterOrder = (
   // https://github.com/cloudposse/terraform-aws-elasticache-redis/issues/239
   const isTlsOptional = manifest.settings?.isTlsOptional === true && cache.access.auth === 'none' && !given.userGroups;
   const tls = cache.access.tls || isTlsOptional;
-  const nodeType = traitsOf(cache).hasNodes ? (asked ?? settings.nodeType ?? manifest.nodeType) : undefined;
+  const nodeType = getKindTraits(cache).hasNodes ? (asked ?? settings.nodeType ?? manifest.nodeType) : undefined;
   return {
-    ...(manifest.cluster && nodeType !== undefined && { parameterGroup: groupOfClusters(manifest) }),
+    ...(manifest.cluster && nodeType !== undefined && { parameterGroup: getClusterModeParameterGroup(manifest) }),
     ...given,
     replicationGroupId,
     cache: manifest.cache,
     backup: empty ? emptyOrigin : manifest.backup,
     engine: manifest.engine,
-    engineVersion: versionToAskFor(manifest.engineVersion),
+    engineVersion: toRequestVersion(manifest.engineVersion),
     ...(nodeType !== undefined && { nodeType }),
     port: manifest.port,
     replicas: manifest.replicas,
-    slots: manifest.cluster ? rangesOf(manifest.shards) : [],
+    slots: manifest.cluster ? getSlotRanges(manifest.shards) : [],
     files: (empty ? [] : manifest.shards).map(({ key }) => `arn:${partitionOf(region) ?? 'aws'}:s3:::${bucket}/${key}`),
     tls,
     ...(manifest.settings && {
       kept: {
-        ...keptOf(manifest, { nodeType, tls }),
+        ...getKeptSettings(manifest, { nodeType, tls }),
         ...(isTlsOptional && { isTlsOptional }),
-        ...logsIn(region, manifest),
+        ...getLogSettings(region, manifest),
       },
     }),
     ...made,
@@ -71,7 +71,10 @@ export const clusterOrder = (
  */
 const durableFamilies = ['r8g', 'r7g', 'r6g', 'm8g', 'm7g', 'm6g', 'c8gn', 'c7gn'];
 
-const keptOf = (manifest: Manifest, { nodeType, tls }: Pick<ClusterOrder, 'nodeType' | 'tls'>): KeptSettings => {
+const getKeptSettings = (
+  manifest: Manifest,
+  { nodeType, tls }: Pick<CreateClusterRequest, 'nodeType' | 'tls'>,
+): KeptSettings => {
   const { durability, isTlsOptional: _, logs: __, ...others } = KeptSettings.parse(manifest.settings);
   const [family, before] = [nodeType, manifest.nodeType].map((type) => type?.split('.')[1]);
   const isPossible = tls && family !== undefined && [before, ...durableFamilies].includes(family);
@@ -82,28 +85,28 @@ const keptOf = (manifest: Manifest, { nodeType, tls }: Pick<ClusterOrder, 'nodeT
  * Log destinations are Regional, so a cluster gets the ones that the cache last had in its Region. There is no need to
  * check the engine: log delivery requires a minimum version, and a restore never downgrades.
  */
-const logsIn = (region: string, { settings, region: origin }: Manifest): KeptSettings => {
+const getLogSettings = (region: string, { settings, region: origin }: Manifest): KeptSettings => {
   const logs = region === origin ? settings?.logs : settings?.logsElsewhere;
   return logs ? { logs } : {};
 };
 
 /** Lists the settings that the backed-up cluster had and the restored one lacks, as sentence fragments. Pure. */
-export const lostSettings = ({ settings: had = {} }: Manifest, order: ClusterOrder): readonly string[] => {
+export const lostSettings = ({ settings: original = {} }: Manifest, order: CreateClusterRequest): readonly string[] => {
   const isDefault = order.parameterGroup?.startsWith('default.') ?? true;
   return [
-    had.durability && !order.kept?.durability && `durability (${had.durability})`,
-    had.tls && !order.tls && 'TLS (set access.tls)',
-    had.isTlsOptional &&
+    original.durability && !order.kept?.durability && `durability (${original.durability})`,
+    original.tls && !order.tls && 'TLS (set access.tls)',
+    original.isTlsOptional &&
       order.tls &&
       !order.kept?.isTlsOptional &&
       'connections without TLS (authentication requires TLS)',
-    had.parameterGroup && isDefault && `the parameter group ${had.parameterGroup} (set parameterGroup)`,
-    had.userGroup && !order.userGroups && `the user group ${had.userGroup} (set userGroups)`,
-    had.kmsKey && !order.kmsKey && 'your own KMS key (set kmsKey)',
-    had.networkType && 'IPv6',
-    had.deliversLogs && !order.kept?.logs && 'log delivery',
-    had.areTagsUnknown && 'tags (they could not be read)',
-    had.notificationTopic && 'SNS notifications',
+    original.parameterGroup && isDefault && `the parameter group ${original.parameterGroup} (set parameterGroup)`,
+    original.userGroup && !order.userGroups && `the user group ${original.userGroup} (set userGroups)`,
+    original.kmsKey && !order.kmsKey && 'your own KMS key (set kmsKey)',
+    original.networkType && 'IPv6',
+    original.deliversLogs && !order.kept?.logs && 'log delivery',
+    original.areTagsUnknown && 'tags (they could not be read)',
+    original.notificationTopic && 'SNS notifications',
   ].filter((lost) => typeof lost === 'string');
 };
 
@@ -114,7 +117,7 @@ const slotCount = 16_384;
  * case the slots are spread evenly, and ElastiCache puts each key into the correct shard.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
-const rangesOf = (shards: CompleteBackup['manifest']['shards']): string[] => {
+const getSlotRanges = (shards: CompleteBackup['manifest']['shards']): string[] => {
   const start = (shard: number): number => Math.round((shard * slotCount) / shards.length);
   const isSimple = shards.every(({ slots = '' }) => /^\d+-\d+$/.test(slots));
   return shards.map(({ slots = '' }, shard) => (isSimple ? slots : `${start(shard)}-${start(shard + 1) - 1}`));
@@ -125,7 +128,7 @@ const rangesOf = (shards: CompleteBackup['manifest']['shards']): string[] => {
  * creates a single-shard cluster with cluster mode disabled.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/ParameterGroups.Engine.html
  */
-const groupOfClusters = ({ engine, engineVersion }: CompleteBackup['manifest']): string => {
+const getClusterModeParameterGroup = ({ engine, engineVersion }: CompleteBackup['manifest']): string => {
   const [major, minor = '0'] = engineVersion.split('.');
   const older = major === '6' ? '6.x' : `${major}.${minor}`;
   return `default.${engine}${Number(major) >= 7 ? major : older}.cluster.on`;
@@ -135,7 +138,7 @@ const groupOfClusters = ({ engine, engineVersion }: CompleteBackup['manifest']):
  * For version 6 and later, ElastiCache reports a patch version but does not accept one in a request.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/engine-versions.html
  */
-export const versionToAskFor = (version: string): string => {
+export const toRequestVersion = (version: string): string => {
   const [major, minor = '0'] = version.split('.');
   return Number(major) >= 6 ? `${major}.${minor}` : version;
 };

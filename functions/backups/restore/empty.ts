@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
-import type { Restoration, RestoreRequest } from '../../contract/restore.ts';
-import { dateOf } from '../../shared/time.ts';
+import type { OpenedRestore, RestoreRequest } from '../../contract/restore.ts';
+import { formatDateTime } from '../../shared/time.ts';
 import type { CompleteBackup, FoundBackup } from '../choose-backup.ts';
 
 /** A restore with `empty` creates a cluster with a backup's settings but none of its keys. Pure. */
@@ -31,22 +31,22 @@ export const emptySince = (request: RestoreRequest, found: readonly FoundBackup[
     : found.find(({ rollback }) => rollback?.backup === emptyOrigin)?.rollback?.usedAt;
 
 /** Returns the origin that a run writes into its cluster's description. */
-export const originOf = ({ empty, manifest }: Pick<Restoration, 'empty' | 'manifest'>): string | undefined =>
+export const getClusterOrigin = ({ empty, manifest }: Pick<OpenedRestore, 'empty' | 'manifest'>): string | undefined =>
   empty ? emptyOrigin : manifest?.backup;
 
 /** Returns the options that a request needs to resume with a cluster that is being created. */
-export const askedFor = (cluster: Pick<ClusterView, 'backup'> | undefined): Pick<Restoration, 'empty'> =>
+export const getResumeOptions = (cluster: Pick<ClusterView, 'backup'> | undefined): Pick<OpenedRestore, 'empty'> =>
   cluster?.backup === emptyOrigin ? { empty: true } : {};
 
 /** Describes a cluster's origin, for use after "restored" or "created". */
-export const fromText = (origin: string | undefined): string =>
+export const describeOrigin = (origin: string | undefined): string =>
   origin === emptyOrigin ? 'without data' : origin === undefined ? 'without a backup' : `from ${origin}`;
 
 /** Returns the notes to read before clients are moved to an empty cluster. */
-export const notesOnEmpty = (settingsFrom: string, since: string | undefined): readonly string[] => [
+export const getEmptyClusterNotes = (settingsFrom: string, since: string | undefined): readonly string[] => [
   ...(since === undefined
     ? []
-    : [`Clients were moved to an empty cache on ${dateOf(since)}, and this Region has no good backup of it.`]),
+    : [`Clients were moved to an empty cache on ${formatDateTime(since)}, and this Region has no good backup of it.`]),
   emptyLine,
   'At first, every read will be a cache miss, so your database will take the full load.',
   'Once the clients have moved, a restore will use an earlier backup only if you specify it.',
@@ -55,4 +55,4 @@ export const notesOnEmpty = (settingsFrom: string, since: string | undefined): r
 
 export const emptyLine = "The cluster starts empty. None of the old cluster's keys are restored.";
 
-export const toStartEmpty = 'To start without data instead, add --empty ("empty": true).';
+export const startEmptyHint = 'To start without data instead, add --empty ("empty": true).';

@@ -8,12 +8,12 @@ import type { Engine, Manifest } from '../../contract/manifest.ts';
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/VersionManagement.HowTo.html
  */
 export const compareEngines = (a: Engine, b: Engine): number => {
-  const partsOf = ({ engine, engineVersion }: Engine): number[] => [
+  const toVersionParts = ({ engine, engineVersion }: Engine): number[] => [
     Number(engine === 'valkey'),
     ...engineVersion.split('.', 2).map(Number),
   ];
-  const [ours, theirs] = [partsOf(a), partsOf(b)];
-  return ours.map((part, index) => part - Number(theirs[index])).find(Boolean) ?? 0;
+  const [left, right] = [toVersionParts(a), toVersionParts(b)];
+  return left.map((part, index) => part - Number(right[index])).find(Boolean) ?? 0;
 };
 
 /**

@@ -1,31 +1,31 @@
-import { executionNameOf } from '../../contract/execution-name.ts';
+import { parseExecutionName } from '../../contract/execution-name.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
-import type { ClusterOrder } from '../../contract/restore.ts';
-import { sentenceOf } from '../../shared/sentence.ts';
-import { timeOf } from '../../shared/time.ts';
+import type { CreateClusterRequest } from '../../contract/restore.ts';
+import { toSentence } from '../../shared/sentence.ts';
+import { formatTime } from '../../shared/time.ts';
 import { isUsable } from '../catalog.ts';
-import { describe, type Finding } from '../checks/findings.ts';
+import { type Finding, formatRestoreFinding } from '../checks/findings.ts';
 import { unprovenLine } from '../checks/proof.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
-import { chooseBackup, isComplete, newestBackup, whyNoNewer } from '../choose-backup.ts';
-import { doubtOf } from '../parameter/trust.ts';
-import { notesOn, notesOnMissing } from './backup-notes.ts';
+import { chooseBackup, explainSkippedBackups, findLatestGoodBackup, isComplete } from '../choose-backup.ts';
+import { describeSuspectParameter } from '../parameter/trust.ts';
+import { getBackupNotes, getMissingBackupNotes } from './backup-notes.ts';
+import { findClusterBlocker, findTestBlocker } from './blocking-cluster.ts';
 import type { Candidate } from './choose-cluster.ts';
 import {
   ageLine,
-  dataTimeOf,
+  describeCutoverRisk,
+  findRollbackBackup,
+  getDataTime,
   isEmpty as holdsNothing,
   keysLine,
-  newerLines,
-  rolledBackTo,
-  whyRisky,
+  newerBackupLines,
 } from './compare-clusters.ts';
 import { lostSettings } from './create-cluster-request.ts';
-import { chooseSettings, emptyLine, notesOnEmpty, toStartEmpty } from './empty.ts';
+import { chooseSettings, emptyLine, getEmptyClusterNotes, startEmptyHint } from './empty.ts';
 import { compareEngines, engineText } from './engine.ts';
-import { inTheWay, whyNoTest } from './in-the-way.ts';
 import { isServing, type RestoreFacts } from './restore-facts.ts';
-import { costOfTest } from './test-notes.ts';
+import { describeTestCost } from './test-notes.ts';
 import { changeWarnings, limitsText } from './warnings.ts';
 
 /** What a restore would do, the blockers that stop it (`obstacles`), and the notes to read first. */
@@ -43,49 +43,54 @@ export interface Plan {
 /** Plans a restore. `buildRequest` returns the create request for restoring a backup in this Region. Pure. */
 export const planRestore = (
   facts: RestoreFacts,
-  orderOf: (backup: CompleteBackup) => ClusterOrder | undefined,
-): Plan & { readonly order?: ClusterOrder } => {
-  const plan = planOf(facts, orderOf);
+  buildRequest: (backup: CompleteBackup) => CreateClusterRequest | undefined,
+): Plan & { readonly order?: CreateClusterRequest } => {
+  const plan = buildPlan(facts, buildRequest);
   const { misleading, run } = facts;
   const unknown = facts.candidates?.find(({ isUnknown }) => isUnknown);
   const notes = [
     ...(run
       ? [
-          `Another restore started in ${run.region} at ${timeOf(run.startedAt)} (execution ${executionNameOf(run.arn)}).`,
+          `Another restore started in ${run.region} at ${formatTime(run.startedAt)} (execution ${parseExecutionName(run.arn)}).`,
         ]
       : []),
     ...plan.notes,
-    ...(unknown && unknown.id !== facts.replicationGroupId && !facts.test ? [sentenceOf(notReported(unknown))] : []),
-    ...(misleading ? [`When the run began, a parameter was not confirmed: ${doubtOf(misleading)}.`] : []),
+    ...(unknown && unknown.id !== facts.replicationGroupId && !facts.test
+      ? [toSentence(describeUnreportedSpare(unknown))]
+      : []),
+    ...(misleading
+      ? [`When the run began, a parameter was not confirmed: ${describeSuspectParameter(misleading)}.`]
+      : []),
   ];
   return { ...plan, notes };
 };
 
-const planOf: typeof planRestore = (facts, orderOf) => {
+const buildPlan: typeof planRestore = (facts, buildRequest) => {
   const { request, cluster, replicationGroupId: id, region, found } = facts;
   if (request.existing) return planMove(facts);
-  const why = whyNotNow(facts);
+  const why = findRequestBlocker(facts);
   if (why !== undefined) return { obstacles: [why], notes: [] };
   const backup = request.empty ? chooseSettings(found) : chooseBackup(found, request.backup);
-  if ('none' in backup) return { obstacles: [backup.none], notes: [...notesOnMissing(facts), ...offerOfEmpty(facts)] };
-  const order = orderOf(backup);
+  if ('none' in backup)
+    return { obstacles: [backup.none], notes: [...getMissingBackupNotes(facts), ...suggestEmptyStart(facts)] };
+  const order = buildRequest(backup);
   if (!order) return { obstacles: [`no restore is configured in ${region}`], notes: [], backup };
-  const blocked = cluster && !facts.test ? inTheWay(cluster, order.backup, facts) : undefined;
-  const obstacle = facts.test ? whyNoTest(facts.test, facts) : (whyNotSpare(facts) ?? blocked?.obstacle);
+  const blocked = cluster && !facts.test ? findClusterBlocker(cluster, order.backup, facts) : undefined;
+  const blocker = facts.test ? findTestBlocker(facts.test, facts) : (findSpareBlocker(facts) ?? blocked?.obstacle);
   // An operator who specifies a node type already knows its size.
   const changes = changeWarnings(order, { present: { ...facts.present }, manifest: backup.manifest }).filter(
     ({ subject }) => subject !== 'nodeType' || request.nodeType === undefined,
   );
-  const isResumed = cluster && !obstacle && !facts.test;
+  const isResumed = cluster && !blocker && !facts.test;
   return {
-    obstacles: obstacle === undefined ? [] : [obstacle],
+    obstacles: blocker === undefined ? [] : [blocker],
     ...(blocked?.isInPlace && { isInPlace: true }),
     notes: [
-      ...changes.map(describe),
-      ...(request.empty ? notesOnEmpty(backup.name, facts.emptySince) : notesOn(backup.manifest, facts)),
-      ...(request.dryRun && !request.empty ? offerOfEmpty(facts) : []),
-      ...notesOnCluster(order, { ...facts, manifest: backup.manifest }),
-      ...(request.empty ? [] : notesOnChoice(backup, facts)),
+      ...changes.map(formatRestoreFinding),
+      ...(request.empty ? getEmptyClusterNotes(backup.name, facts.emptySince) : getBackupNotes(backup.manifest, facts)),
+      ...(request.dryRun && !request.empty ? suggestEmptyStart(facts) : []),
+      ...getClusterNotes(order, { ...facts, manifest: backup.manifest }),
+      ...(request.empty ? [] : getChoiceNotes(backup, facts)),
       ...(isResumed
         ? [`${id} was already requested ${request.empty ? 'without data' : 'from this backup'}. The run will use it.`]
         : []),
@@ -96,7 +101,7 @@ const planOf: typeof planRestore = (facts, orderOf) => {
   };
 };
 
-const whyNotNow = ({ request, emptySince, region, run, test, copyOf }: RestoreFacts): string | undefined => {
+const findRequestBlocker = ({ request, emptySince, region, run, test, copyOf }: RestoreFacts): string | undefined => {
   if (request.empty && copyOf !== undefined) return `a copy of the datastore ${copyOf} is of no use without data`;
   if (!run || test) return undefined;
   // Whichever of two restores finished first would get the clients, possibly with the very keys that the operator wants
@@ -108,13 +113,13 @@ const whyNotNow = ({ request, emptySince, region, run, test, copyOf }: RestoreFa
     : `a restore ${request.empty ? 'from a backup' : 'without data'} is in progress. Wait for it to finish, or stop its execution`;
 };
 
-const offerOfEmpty = ({ request, found, copyOf }: RestoreFacts): readonly string[] =>
+const suggestEmptyStart = ({ request, found, copyOf }: RestoreFacts): readonly string[] =>
   !request.test && request.backup === undefined && copyOf === undefined && found.some(({ manifest }) => manifest)
-    ? [toStartEmpty]
+    ? [startEmptyHint]
     : [];
 
-const notesOnCluster = (
-  order: ClusterOrder,
+const getClusterNotes = (
+  order: CreateClusterRequest,
   facts: RestoreFacts & Pick<CompleteBackup, 'manifest'>,
 ): readonly string[] => {
   const { manifest, test, isIdOfNode, cluster } = facts;
@@ -127,29 +132,29 @@ const notesOnCluster = (
         ]
       : []),
     ...(order.kept?.limits ? [`The restored cache has ${limitsText(order.kept.limits)}.`] : []),
-    ...(test ? [costOfTest(order, manifest)] : []),
-    ...(isIdOfNode && !test && !(cluster?.backup && facts.isUsed) ? [anotherHost] : []),
+    ...(test ? [describeTestCost(order, manifest)] : []),
+    ...(isIdOfNode && !test && !(cluster?.backup && facts.isUsed) ? [newHostNote] : []),
     ...(lost.length > 0
       ? [`The restored cluster lacks these features of the original cache: ${lost.join(', ')}.`]
       : []),
   ];
 };
 
-const anotherHost =
+const newHostNote =
   'A standalone node is restored as a replication group, which has a different host even though the ID is the same. Clients that use the old host will stay down until you update it.';
 
-const notesOnChoice = (
+const getChoiceNotes = (
   backup: CompleteBackup,
   { request, found, isUnproven, test }: RestoreFacts,
 ): readonly string[] => {
   const others = found
     .filter((each) => isComplete(each) && each.name !== backup.name)
     .map(({ name, manifest }) => (manifest?.doubt ? `${name} (suspect)` : name));
-  const newer = request.backup === undefined ? whyNoNewer(found, backup) : undefined;
+  const newer = request.backup === undefined ? explainSkippedBackups(found, backup) : undefined;
   return [
     ...(isUnproven && !test ? [`${unprovenLine(request.cache)}.`] : []),
     ...(request.dryRun && others.length > 0 ? [`Other backups in this Region: ${others.join(', ')}.`] : []),
-    ...(request.test && (request.backup ?? request.nodeType) ? [notCounted] : []),
+    ...(request.test && (request.backup ?? request.nodeType) ? [testNotCountedNote] : []),
     ...(newer === undefined ? [] : [`Newer backups were skipped: ${newer}.`]),
   ];
 };
@@ -157,23 +162,23 @@ const notesOnChoice = (
 /** Plans a request with `existing`. */
 const planMove = (facts: RestoreFacts): Plan => {
   const { request, replicationGroupId: id, cluster, found, sides, isUsed, promotedAt } = facts;
-  const why = whyNoMove(facts);
+  const why = findCutoverBlocker(facts);
   if (why !== undefined) return { obstacles: [why], notes: [] };
   const origin = cluster?.backup;
   const leftover = { origin, isUsed, promotedAt, found };
   // Without the journal, only the key count shows whether clients have filled the cluster.
   const isEmpty = origin === emptyOrigin && !(isUsed ?? (sides && !holdsNothing(sides.to)));
-  const dataFrom = sides && !isEmpty ? dataTimeOf(leftover) : undefined;
-  const backup = newestBackup(found)?.manifest;
+  const dataFrom = sides && !isEmpty ? getDataTime(leftover) : undefined;
+  const backup = findLatestGoodBackup(found)?.manifest;
   // A backup substitutes only for a cluster that cannot be counted.
-  const instead = sides?.from.count.outcome === 'answered' ? undefined : backup;
+  const substitute = sides?.from.count.outcome === 'answered' ? undefined : backup;
   const notes = [
     ...(sides ? [keysLine(sides.to), keysLine(sides.from)] : []),
-    ...(dataFrom === undefined ? [] : [ageLine(id, dataFrom), ...newerLines(instead, dataFrom)]),
+    ...(dataFrom === undefined ? [] : [ageLine(id, dataFrom), ...newerBackupLines(substitute, dataFrom)]),
     isEmpty ? emptyLine : `Nothing is restored or copied. Clients get the data that is currently in ${id}.`,
   ];
-  const move = { backup, origin, dataFrom, leftFor: rolledBackTo(leftover) };
-  const risk = sides && (isEmpty ? `${id} was created without data` : whyRisky({ ...sides, ...move }));
+  const move = { backup, origin, dataFrom, leftFor: findRollbackBackup(leftover) };
+  const risk = sides && (isEmpty ? `${id} was created without data` : describeCutoverRisk({ ...sides, ...move }));
   const plan = { obstacles: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
   if (risk === undefined) return plan;
   return request.accept
@@ -181,15 +186,15 @@ const planMove = (facts: RestoreFacts): Plan => {
     : { obstacles: [risk], notes, needsAccept: true };
 };
 
-const notReported = ({ id }: Pick<Candidate, 'id'>): string =>
+const describeUnreportedSpare = ({ id }: Pick<Candidate, 'id'>): string =>
   `the spare ${id} cannot be used yet, because the other Region has not reported it. Deploy the same configuration there`;
 
-const whyNotSpare = ({ candidates, replicationGroupId: id }: RestoreFacts): string | undefined =>
-  candidates?.some((each) => each.id === id && each.isUnknown) ? notReported({ id }) : undefined;
+const findSpareBlocker = ({ candidates, replicationGroupId: id }: RestoreFacts): string | undefined =>
+  candidates?.some((each) => each.id === id && each.isUnknown) ? describeUnreportedSpare({ id }) : undefined;
 
-const notCounted = 'This test specifies a backup or a node type, so it does not count as the last test.';
+const testNotCountedNote = 'This test specifies a backup or a node type, so it does not count as the last test.';
 
-const whyNoMove = (facts: RestoreFacts): string | undefined => {
+const findCutoverBlocker = (facts: RestoreFacts): string | undefined => {
   const { cluster, replicationGroupId: id, region, copyOf, misleading, candidates = [] } = facts;
   if (copyOf !== undefined) return `a copy of the datastore ${copyOf} cannot serve clients`;
   if (facts.isAmbiguous) {
@@ -200,5 +205,5 @@ const whyNoMove = (facts: RestoreFacts): string | undefined => {
   if (isServing(facts) && !misleading) return `clients already use ${id} in ${region}`;
   if (!cluster) return `there is no cluster ${id} in ${region}`;
   if (cluster.status.endsWith('failed')) return `${id} is ${cluster.status}`;
-  return isUsable(cluster.status) ? whyNotSpare(facts) : `${id} is ${cluster.status}. Wait until it is available`;
+  return isUsable(cluster.status) ? findSpareBlocker(facts) : `${id} is ${cluster.status}. Wait until it is available`;
 };

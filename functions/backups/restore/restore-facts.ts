@@ -1,9 +1,9 @@
 import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
-import type { Present } from '../../contract/restore-checks.ts';
+import type { CurrentCluster } from '../../contract/restore-checks.ts';
 import type { FoundBackup } from '../choose-backup.ts';
-import type { Doubted } from '../parameter/trust.ts';
+import type { SuspectParameter } from '../parameter/trust.ts';
 import type { Candidate } from './choose-cluster.ts';
 import type { Move } from './compare-clusters.ts';
 
@@ -29,7 +29,7 @@ export interface RestoreFacts {
   /** The request must specify which of the two clusters to move clients to. */
   readonly isAmbiguous?: true | undefined;
   /** The known state of the cluster that clients use. */
-  readonly present?: Present | undefined;
+  readonly present?: CurrentCluster | undefined;
   /** The ID belongs to a standalone node in the configuration. */
   readonly isIdOfNode?: boolean;
   /** When clients moved to a cluster other than `replicationGroupId`. */
@@ -49,7 +49,7 @@ export interface RestoreFacts {
   /** The Region that currently serves clients, if any. */
   readonly servedBy: string | undefined;
   /** A wrong parameter that some clients follow. */
-  readonly misleading?: Doubted | undefined;
+  readonly misleading?: SuspectParameter | undefined;
   /**
    * For a request with `existing`: the contents of both clusters. Undefined if clients already use the target cluster.
    */

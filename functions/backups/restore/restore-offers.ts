@@ -1,7 +1,7 @@
 import { advice, machineName } from '../../contract/advice.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
-import { traitsOf } from '../../contract/kinds.ts';
+import { getKindTraits } from '../../contract/kinds.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
@@ -10,17 +10,17 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { errorMessage } from '../../shared/errors.ts';
 import { isGone } from '../advice/condition.ts';
-import { dryRunRequest, existingRequest, mayStop } from '../advice/requests.ts';
-import { refugeOf } from '../checks/refuge.ts';
-import { clusterOf, isBeside, isSame } from '../clusters.ts';
-import { deletionOf } from '../deletion.ts';
-import { datastoreWith } from '../subject.ts';
-import { whyToStay } from './where-clients-are.ts';
+import { dryRunRequest, existingRequest, mayStopCaveat } from '../advice/requests.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { isSameCluster, isSiblingInUse, toCluster } from '../clusters.ts';
+import { buildDeleteCommand } from '../deletion.ts';
+import { findDatastoreByCluster } from '../subject.ts';
+import { findReasonToStay } from './client-location.ts';
 
 /** The runs and commands that are suggested after a restore or its dry run. */
 
 /** A report, plus the facts that it contains only as text. */
-export interface Result extends RestoreReport {
+export interface RestoreResult extends RestoreReport {
   readonly error: CaughtError | undefined;
   /**
    * Set if the run restored a copy of this datastore's cluster. Clients follow the datastore, and no request can change
@@ -43,29 +43,29 @@ export const wouldOnlyFail = ({ obstacles, findings = [] }: Pick<RestoreReport, 
  * Whether a restore would move the clients if nothing changes in the meantime. Reports up to release 0.3.0 do not have
  * `inUse`.
  */
-export const wouldMove = (result: Result): boolean => {
+export const wouldMove = (result: RestoreResult): boolean => {
   const { inUse, servedBy, follows, asked } = result;
-  return inUse ? !whyToStay({ ...result, ...asked }, inUse) : servedBy === undefined && follows === undefined;
+  return inUse ? !findReasonToStay({ ...result, ...asked }, inUse) : servedBy === undefined && follows === undefined;
 };
 
 /** Whether the run works on the other cluster in the clients' Region. */
-export const isBesideClients = ({ region, replicationGroupId: id, inUse, asked }: RestoreReport): boolean =>
-  !asked?.test && isBeside({ region, id }, inUse);
+export const isInClientsRegion = ({ region, replicationGroupId: id, inUse, asked }: RestoreReport): boolean =>
+  !asked?.test && isSiblingInUse({ region, id }, inUse);
 
 /** Whether the run only created its cluster, as requested, and there is no sign that clients need it. */
-export const isKeptReady = ({ outcome, obstacles, asked, isDown }: Result): boolean =>
+export const isKeptReady = ({ outcome, obstacles, asked, isDown }: RestoreResult): boolean =>
   outcome === 'held' && obstacles.length === 0 && asked?.keepClients === true && !isDown;
 
 /** Whether a dry run shows a restore that would only duplicate a running restore of the same cluster. */
-export const wouldJoin = ({ outcome, isBesideRun, asked }: Result): boolean =>
+export const wouldJoin = ({ outcome, isBesideRun, asked }: RestoreResult): boolean =>
   outcome === 'planned' && isBesideRun === true && !asked?.existing;
 
 /** Lists the suggested commands that are not `restore` runs. */
-export const commandsAfter = (result: Result, config: Config): readonly PageCommand[] => {
+export const listFollowUpCommands = (result: RestoreResult, config: Config): readonly PageCommand[] => {
   const { cache, region, outcome, obstacles, asked, inUse, isDown, follows, replicationGroupId: id } = result;
   if (obstacles.length > 0 || asked?.test || asked?.existing || wouldJoin(result)) return [];
   // A report does not say whether its cache is proven, and an unproven cache must not be moved.
-  const mayMove = outcome === 'planned' && !traitsOf(result).needsProof;
+  const mayMove = outcome === 'planned' && !getKindTraits(result).needsProof;
   if (mayMove && asked?.backup === undefined && !asked?.empty && inUse?.condition === 'served' && !asked?.keepClients)
     return [
       {
@@ -78,60 +78,60 @@ export const commandsAfter = (result: Result, config: Config): readonly PageComm
     outcome !== 'held' ||
     isDown ||
     (isKeptReady(result) && !follows) ||
-    datastoreWith(config, { region, id }) !== undefined
+    findDatastoreByCluster(config, { region, id }) !== undefined
   )
     return [];
   const why = follows
     ? 'When the copy is no longer needed, delete it'
     : 'If clients stay where they are, delete the restored cluster';
-  return [{ why, condition: follows ? 'once' : 'if', command: deletionOf({ region, id, kind: result.kind }) }];
+  return [{ why, condition: follows ? 'once' : 'if', command: buildDeleteCommand({ region, id, kind: result.kind }) }];
 };
 
 const machine = names.restore;
 
 /** Lists the requests that an operator can start after a restore. They keep the original request's options. */
-export const requestsAfter = (result: Result): readonly PageRequest[] => [
-  ...requestsHere(result),
-  ...requestsAbroad(result),
+export const listFollowUpRequests = (result: RestoreResult): readonly PageRequest[] => [
+  ...listLocalRequests(result),
+  ...listRecoveryRegionRequests(result),
 ];
 
 /**
  * Returns the dry run that compares the restored cluster with the one that clients left, unless both have the same ID.
  */
-export const lookBack = ({
+export const inspectOldClusterRequests = ({
   cache,
   configured,
   region,
   replicationGroupId: id,
   inUse,
-}: Result): readonly PageRequest[] => {
-  const old = configured && inUse && clusterOf(configured, inUse);
-  if (!old || isSame(old, { region, id })) return [];
+}: RestoreResult): readonly PageRequest[] => {
+  const old = configured && inUse && toCluster(configured, inUse);
+  if (!old || isSameCluster(old, { region, id })) return [];
   const why = `To see what ${old.id} in ${old.region} contains, once it responds again`;
   const request = existingRequest({ name: cache, cache: configured }, old, why);
   return [{ ...request, condition: 'once', input: { ...request.input, dryRun: true } }];
 };
 
 /** A responsive Region may have no free ID, or may be unable to create a cluster. */
-const requestsAbroad = (result: Result): readonly PageRequest[] => {
+const listRecoveryRegionRequests = (result: RestoreResult): readonly PageRequest[] => {
   const { cache, region, outcome, obstacles, asked, inUse, error, configured } = result;
   const isStopped = obstacles.length > 0 || (outcome === 'failed' && error?.Error !== 'VerificationFailed');
-  const isNeeded = isStopped && isBesideClients(result) && inUse?.condition === 'dead' && !asked?.existing;
+  const isNeeded = isStopped && isInClientsRegion(result) && inUse?.condition === 'dead' && !asked?.existing;
   if (!isNeeded || !configured || result.isBesideRun || result.isAlone) return [];
-  const abroad = refugeOf(configured, region);
-  const request = dryRunRequest(cache, abroad, `To see what a restore in ${abroad} would do instead`);
+  const recoveryRegion = getRecoveryRegion(configured, region);
+  const request = dryRunRequest(cache, recoveryRegion, `To see what a restore in ${recoveryRegion} would do instead`);
   const input = {
     ...request.input,
     ...(asked?.backup && { backup: asked.backup }),
     ...(asked?.empty && { empty: true }),
   };
-  return configured.restore[abroad] ? [{ ...request, input }] : [];
+  return configured.restore[recoveryRegion] ? [{ ...request, input }] : [];
 };
 
-const requestsHere = (result: Result): readonly PageRequest[] => {
+const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
   const { cache, region, outcome, obstacles, asked, nodeType, error, follows, configured } = result;
   const canRestore = configured?.restore[region] !== undefined;
-  const moveThere = (why: string): PageRequest => {
+  const cutoverRequest = (why: string): PageRequest => {
     const request = existingRequest(
       { name: cache, cache: configured ?? { replicationGroups: {} } },
       { region, id: result.replicationGroupId },
@@ -141,7 +141,7 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
     return asked?.empty ? { ...request, input: { ...request.input, accept: true } } : request;
   };
   // The suggested cutover targets the cluster that the report describes.
-  const input = { cache, ...asked, ...(asked?.existing && moveThere('').input) };
+  const input = { cache, ...asked, ...(asked?.existing && cutoverRequest('').input) };
   if (wouldOnlyFail(result)) return [{ why: 'To try it anyway', purpose: 'TryAnyway', region, machine, input }];
   if (result.needsAccept)
     return [
@@ -167,10 +167,10 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
       ? []
       : [
           {
-            ...moveThere(
+            ...cutoverRequest(
               asked?.empty
                 ? 'To move clients to the empty cluster, if it is acceptable to lose all their keys'
-                : `To move clients to the restored cluster, if it is acceptable to lose their writes since the backup ${mayStop}`,
+                : `To move clients to the restored cluster, if it is acceptable to lose their writes since the backup ${mayStopCaveat}`,
             ),
             purpose: 'LeaveWrites',
             condition: 'if',
@@ -179,18 +179,18 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
   // If only the final test write failed, clients already point to the new cluster.
   if (outcome !== 'failed' || error?.Error === 'VerificationFailed') return [];
   if (error?.Error === 'WarmUpFailed' && !asked?.test && !follows)
-    return [moveThere('To move clients there without the warmUp function')];
+    return [cutoverRequest('To move clients there without the warmUp function')];
   // Another run would continue with the same empty cache.
   if (error?.Error === 'BackupNotLoaded')
     return asked?.test || result.servedBy
       ? []
       : [
           {
-            ...moveThere(`To move clients to the empty cache, if they can start without data ${mayStop}`),
+            ...cutoverRequest(`To move clients to the empty cache, if they can start without data ${mayStopCaveat}`),
             condition: 'if',
           },
         ];
-  const larger = lacksCapacity(error) ? largerThan(nodeType) : undefined;
+  const larger = lacksCapacity(error) ? getNextNodeType(nodeType) : undefined;
   return larger === undefined
     ? [
         {
@@ -216,7 +216,7 @@ const lacksCapacity = (error: CaughtError | undefined): boolean =>
 /** Node sizes that exist in every current m and r family. */
 const sizes = ['large', 'xlarge', '2xlarge', '4xlarge'];
 
-const largerThan = (nodeType = ''): string | undefined => {
+const getNextNodeType = (nodeType = ''): string | undefined => {
   const [, family, size = ''] = /^(cache\.[mr]\w+)\.(\w+)$/.exec(nodeType) ?? [];
   const larger = sizes.includes(size) ? sizes[sizes.indexOf(size) + 1] : undefined;
   return larger && `${family}.${larger}`;

@@ -1,31 +1,31 @@
-import { type Advice, advice, gdf, joined, runbookSection, stating } from '../../contract/advice.ts';
-import type { Verdict } from '../../contract/availability.ts';
-import { datastoreBehind } from '../../contract/backup-clusters.ts';
+import { type Advice, advice, gdf, joined, runbookSection, withStatement } from '../../contract/advice.ts';
+import type { AvailabilityVerdict } from '../../contract/availability.ts';
+import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
-import { traitsOf } from '../../contract/kinds.ts';
-import type { Move } from '../../contract/page.ts';
-import type { CachePublished, Restoration, RestoreReport } from '../../contract/restore.ts';
+import { getKindTraits } from '../../contract/kinds.ts';
+import type { PageMove } from '../../contract/page.ts';
+import type { CachePublished, OpenedRestore, RestoreReport } from '../../contract/restore.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
-import { remedyOf } from '../../shared/errors.ts';
-import { refusalQuotedIn } from '../../shared/redis-errors.ts';
-import { ended } from '../../shared/sentence.ts';
+import { getRemedy } from '../../shared/errors.ts';
+import { findQuotedErrorCode } from '../../shared/redis-errors.ts';
+import { withFullStop } from '../../shared/sentence.ts';
 import { storedAdvice } from '../../shared/stored-advice.ts';
-import { dateOf, durationOf } from '../../shared/time.ts';
-import { adoptionLine, cutLinkLine, endRefusal } from '../advice/words.ts';
+import { formatDateTime, formatDuration } from '../../shared/time.ts';
+import { adoptionLine, describeRefusalRemedy, partitionLine } from '../advice/messages.ts';
 import { isWarning } from '../checks/findings.ts';
 import { shortLivedLine } from '../checks/proof.ts';
-import { placeOf } from '../clusters.ts';
+import { formatClusterLocation } from '../clusters.ts';
 import { emptyLine } from './empty.ts';
-import type { Result } from './restore-offers.ts';
+import type { RestoreResult } from './restore-offers.ts';
 import {
-  commandsAfter,
-  isBesideClients,
+  inspectOldClusterRequests,
+  isInClientsRegion,
   isKeptReady,
-  lookBack,
-  requestsAfter,
+  listFollowUpCommands,
+  listFollowUpRequests,
   wouldJoin,
   wouldMove,
   wouldOnlyFail,
@@ -33,11 +33,11 @@ import {
 import { rollbackAdvice } from './rollback-advice.ts';
 
 const about = ['Restore a cache'] as const;
-const aboutGoingBack = ['Go back to an earlier backup'] as const;
+const rollbackSections = ['Go back to an earlier backup'] as const;
 
 /** Sent every hour while the restored cluster is still being created. */
 export const restoringPage = (
-  { cache, region, execution, openedAt, manifest, lastPass }: Restoration,
+  { cache, region, execution, openedAt, manifest, lastPass }: OpenedRestore,
   { detail, now }: { readonly detail: string; readonly now: Date },
 ): Page => ({
   kind: 'restoring',
@@ -50,14 +50,14 @@ export const restoringPage = (
   summary: `The new cluster in ${region} is not ready, so clients have not been moved yet.`,
   todo: 'Wait for the restore. This page repeats hourly.',
   facts: [
-    ended(detail),
-    `The restore began ${durationOf(now.getTime() - Date.parse(openedAt))} ago.`,
-    ...(lastPass ? [`The last test took ${durationOf(lastPass.rtoSeconds * 1000)}.`] : []),
+    withFullStop(detail),
+    `The restore began ${formatDuration(now.getTime() - Date.parse(openedAt))} ago.`,
+    ...(lastPass ? [`The last test took ${formatDuration(lastPass.rtoSeconds * 1000)}.`] : []),
     ...(manifest
       ? [
-          stating(
+          withStatement(
             'DataFrom',
-            `The backup ${manifest.backup} contains data as of ${dateOf(manifest.dataFrom)}.`,
+            `The backup ${manifest.backup} contains data as of ${formatDateTime(manifest.dataFrom)}.`,
             Date.parse(manifest.dataFrom),
           ),
         ]
@@ -78,7 +78,7 @@ export interface RestoreRun {
 export const restorePage = (report: RestoreReport, { execution, error, published, config }: RestoreRun): Page => {
   const configured = config.backups?.[report.cache];
   const { cache, region, outcome, obstacles, asked, degraded } = report;
-  const follows = configured && datastoreBehind(config, configured);
+  const follows = configured && findBackedUpDatastore(config, configured);
   const isStoppedInOutage = outcome === 'held' && obstacles.length > 0 && report.servedBy === undefined;
   const isDown = published?.isDown ?? (isStoppedInOutage && !asked?.test && follows === undefined);
   // A held run's notes contain a more recent key count.
@@ -92,36 +92,38 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     refusal: published?.refusal,
   };
   const rollback = report.isInPlace && configured && rollbackAdvice(report, configured);
-  const requests = requestsAfter(result);
+  const requests = listFollowUpRequests(result);
   const isTest = asked?.test === true && outcome !== 'planned';
   return {
     kind: isTest && outcome === 'held' ? 'held' : kinds[outcome],
     datastore: cache,
     region,
     execution,
-    about: asked?.test ? ['Restore tests'] : follows ? aboutGoingBack : about,
+    about: asked?.test ? ['Restore tests'] : follows ? rollbackSections : about,
     ...(isTest && { headline: `restore test ${outcome}` }),
     ...(isKeptReady(result) && !isTest && { headline: 'the cluster is ready' }),
-    ...(isTest ? ofTest(result) : { ...verdictOf(result), todo: todoOf(result), facts: factsOf(result) }),
-    move: moveOf(result, rollback ? rollback.requests : requests),
-    refusal: isTest || hasMoved(result) ? undefined : refusalOf(result),
+    ...(isTest
+      ? describeTestResult(result)
+      : { ...getVerdict(result), todo: getNextAction(result), facts: listFacts(result) }),
+    move: getMove(result, rollback ? rollback.requests : requests),
+    refusal: isTest || hasMoved(result) ? undefined : getRefusal(result),
     requests,
     ...(isDown && { wakes: true }),
     ...(degraded.length > 0 && { opens: 'DIFFERENCE/RecordNotChanged' as const }),
-    commands: commandsAfter(result, config),
+    commands: listFollowUpCommands(result, config),
     ...(rollback && {
       ...rollback,
-      about: aboutGoingBack,
-      facts: factsOf(result, rollback.facts),
+      about: rollbackSections,
+      facts: listFacts(result, rollback.facts),
     }),
-    ...(hasMoved(result) && leftovers(result)),
+    ...(hasMoved(result) && getRemainingTasks(result)),
   };
 };
 
-const hasMoved = ({ outcome }: Result): boolean => outcome === 'restored' || outcome === 'published';
+const hasMoved = ({ outcome }: RestoreResult): boolean => outcome === 'restored' || outcome === 'published';
 
 /** A test or a datastore's backup copy never moves clients. */
-const moveOf = (result: Result, requests: Page['requests']): Move | undefined => {
+const getMove = (result: RestoreResult, requests: Page['requests']): PageMove | undefined => {
   const { region: to, outcome, error, asked, inUse, follows } = result;
   if (follows || asked?.test) return undefined;
   const move = { from: inUse?.region, to, origin: inUse?.condition === 'unseen' ? 'silent' : undefined } as const;
@@ -130,16 +132,19 @@ const moveOf = (result: Result, requests: Page['requests']): Move | undefined =>
   return outcome === 'planned' || requests?.length ? { ...move, stage: 'offered' } : undefined;
 };
 
-const refusalOf = ({ refusal, inUse, reason }: Result): string | undefined =>
-  refusal ?? inUse?.refusal ?? refusalQuotedIn(reason);
+const getRefusal = ({ refusal, inUse, reason }: RestoreResult): string | undefined =>
+  refusal ?? inUse?.refusal ?? findQuotedErrorCode(reason);
 
 /** The non-urgent tasks that remain after a cutover. */
-const leftovers = (result: Result): Partial<Page> => {
+const getRemainingTasks = (result: RestoreResult): Partial<Page> => {
   const { cache, outcome, inUse, replicationGroupId: id } = result;
   // The old cluster may be the only one with the keys, so the page does not suggest deleting it or keeping the new one.
   if (result.isShort) {
     const check = `Check the data in ${id}, because keys from the backup are missing. Do not delete either cache yet.`;
-    return { todo: joined([stating('AllLost', check), todoOf(result) ?? []].flat(), ' '), requests: lookBack(result) };
+    return {
+      todo: joined([withStatement('AllLost', check), getNextAction(result) ?? []].flat(), ' '),
+      requests: inspectOldClusterRequests(result),
+    };
   }
   const left = {
     why: `If ${inUse?.id} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`,
@@ -147,7 +152,7 @@ const leftovers = (result: Result): Partial<Page> => {
   };
   return {
     details: outcome === 'restored' ? [adoptionLine(id)] : [],
-    commands: isBesideClients(result) ? [left] : [],
+    commands: isInClientsRegion(result) ? [left] : [],
   };
 };
 
@@ -162,26 +167,28 @@ const kinds = {
 } as const;
 
 /** Whether a test passed without providing the proof that its cache requires. */
-export const isNoProof = (report: RestoreReport): boolean =>
-  traitsOf(report).needsProof && report.measured?.isDataProven === false;
+export const passedWithoutProof = (report: RestoreReport): boolean =>
+  getKindTraits(report).needsProof && report.measured?.isDataProven === false;
 
-export const noProof = 'The restore test has not proven that AWS can load the backup.';
+export const notProvenLine = 'The restore test has not proven that AWS can load the backup.';
 
-const onNodes = advice`If AWS does not load the backup, restore it to a node-based cluster: ${runbookSection('ClusterRefused')}`;
+const nodeBasedAdvice = advice`If AWS does not load the backup, restore it to a node-based cluster: ${runbookSection('ClusterRefused')}`;
 
-const pleaseSend =
+const shareOutputRequest =
   'The execution output records what AWS did and does not contain any cache data. Please share it with this project, unless it comes from the sandbox.';
 
-const ofTest = (result: Result): Pick<Page, 'clients' | 'summary' | 'todo' | 'facts'> => {
+const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summary' | 'todo' | 'facts'> => {
   const { outcome, reason, notes, replicationGroupId: id, measured } = result;
   const clients = { state: 'unaffected' } as const;
   const removal = `${id} will be deleted automatically.`;
-  const sharing = traitsOf(result).needsProof ? [...(measured?.isDataProven ? [] : [onNodes]), pleaseSend] : [];
+  const sharing = getKindTraits(result).needsProof
+    ? [...(measured?.isDataProven ? [] : [nodeBasedAdvice]), shareOutputRequest]
+    : [];
   if (outcome === 'held')
     return {
       clients,
       todo: 'The test did not run. Fix the cause below.',
-      facts: factsOf({ ...result, notes: [] }),
+      facts: listFacts({ ...result, notes: [] }),
     };
   if (outcome === 'failed')
     return {
@@ -193,24 +200,24 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'summary' | 'todo' | 'fa
   if (!measured) return { clients, todo: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
   return {
     clients,
-    summary: isNoProof(result) ? noProof : 'The restore test passed.',
+    summary: passedWithoutProof(result) ? notProvenLine : 'The restore test passed.',
     todo: measured.isDataProven ? undefined : 'Data not proven: create a new backup and test again.',
     facts: [
-      `RTO: ${durationOf(measured.rtoSeconds * 1000)} until the cluster accepted a write. A real restore also needs time for warm-up and DNS.`,
-      `RPO: ${durationOf(measured.rpoSeconds * 1000)}, the age of the backup.`,
+      `RTO: ${formatDuration(measured.rtoSeconds * 1000)} until the cluster accepted a write. A real restore also needs time for warm-up and DNS.`,
+      `RPO: ${formatDuration(measured.rpoSeconds * 1000)}, the age of the backup.`,
       ...notes.map(storedAdvice),
       `The restored cluster holds ${result.keys} keys.`,
-      ...(isNoProof(result) ? [advice`${shortLivedLine} See ${runbookSection('RestoreUntested')}`] : []),
+      ...(passedWithoutProof(result) ? [advice`${shortLivedLine} See ${runbookSection('RestoreUntested')}`] : []),
       removal,
       ...sharing,
     ],
   };
 };
 
-const verdictOf = (result: Result): Pick<Page, 'clients' | 'summary'> => {
+const getVerdict = (result: RestoreResult): Pick<Page, 'clients' | 'summary'> => {
   const { outcome, reason, obstacles, follows, replicationGroupId: id } = result;
   const unchecked = (summary: string) => ({ clients: { state: 'unchecked' }, summary }) as const;
-  if (hasMoved(result)) return { clients: afterMove(result) };
+  if (hasMoved(result)) return { clients: verdictAfterMove(result) };
   if (isKeptReady(result)) return unchecked(`${id} is ready. Clients stay where they are for now, as requested.`);
   if (outcome === 'held' && obstacles.length === 0)
     return result.isDown
@@ -218,10 +225,15 @@ const verdictOf = (result: Result): Pick<Page, 'clients' | 'summary'> => {
       : unchecked(`Clients were not moved: ${reason}.`);
   if (follows !== undefined && result.error?.Error !== 'VerificationFailed')
     return unchecked(`Clients use the datastore ${follows}. A restore does not move them.`);
-  return { clients: withoutMove(result) };
+  return { clients: verdictWithoutMove(result) };
 };
 
-const afterMove = ({ region, replicationGroupId: id, degraded, configured }: Result): Verdict => {
+const verdictAfterMove = ({
+  region,
+  replicationGroupId: id,
+  degraded,
+  configured,
+}: RestoreResult): AvailabilityVerdict => {
   const clients = { state: 'served', detail: `a test write to ${id} in ${region} succeeded` } as const;
   if (degraded.length === 0) return clients;
   const name = configured && configured.dns !== 'none' ? configured.dns.record : 'the DNS record';
@@ -229,7 +241,7 @@ const afterMove = ({ region, replicationGroupId: id, degraded, configured }: Res
   return { ...clients, groups: [{ kind: 'dns', name, state: 'unserved', why }] };
 };
 
-const withoutMove = ({ outcome, region, servedBy, error, dns, inUse }: Result): Verdict => {
+const verdictWithoutMove = ({ outcome, region, servedBy, error, dns, inUse }: RestoreResult): AvailabilityVerdict => {
   if (error?.Error === 'VerificationFailed')
     return {
       state: 'unknown',
@@ -241,27 +253,27 @@ const withoutMove = ({ outcome, region, servedBy, error, dns, inUse }: Result): 
       ? { state: 'unknown', detail: 'no test write succeeded when the run began' }
       : { state: 'earlier', when: 'When the run began', writer: servedBy, dns };
   if (servedBy !== undefined) {
-    const detail = `a test write to ${placeOf({ region: servedBy, id: inUse?.id })} succeeded`;
+    const detail = `a test write to ${formatClusterLocation({ region: servedBy, id: inUse?.id })} succeeded`;
     return { state: 'served', detail, writer: servedBy, dns };
   }
   const isDown = inUse?.condition === 'dead' || inUse?.condition === 'refusing';
   return { state: isDown ? 'unserved' : 'unknown', detail: inUse?.detail ?? 'no test write succeeded' };
 };
 
-const todoOf = (result: Result): Advice | undefined => {
+const getNextAction = (result: RestoreResult): Advice | undefined => {
   const { outcome, obstacles, servedBy, region, degraded, endpoint, dns } = result;
   if (result.follows && result.asked?.existing)
     return 'Nothing was changed. To recover keys, copy them into the datastore.';
-  if (obstacles.length > 0 && servedBy === region && result.asked?.backup === undefined && !isBesideClients(result))
+  if (obstacles.length > 0 && servedBy === region && result.asked?.backup === undefined && !isInClientsRegion(result))
     return `Nothing was changed. ${dnsTodo(dns) ?? 'If clients have the right data, no action is needed.'}`;
   if (result.needsAccept) return 'Nothing was changed. Compare the clusters below before you move the clients.';
-  if (outcome === 'failed') return afterFailure(result);
-  if (outcome === 'planned') return afterDryRun(result);
+  if (outcome === 'failed') return getFailureAdvice(result);
+  if (outcome === 'planned') return getDryRunAdvice(result);
   if (degraded.length > 0)
     return `Point DNS clients to ${String(endpoint)} if they cannot wait for DNS. Anything that they write to the old cluster will not be copied.`;
   if (outcome !== 'held') return undefined;
   if (obstacles.length > 0) return 'Nothing was changed. Fix the cause below and retry.';
-  if (result.refusal !== undefined) return endRefusal(result.refusal, result);
+  if (result.refusal !== undefined) return describeRefusalRemedy(result.refusal, result);
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
   if (result.follows)
     return 'Copy the data that you need from the restored cluster. To load a whole backup into the datastore, see the runbook.';
@@ -270,9 +282,10 @@ const todoOf = (result: Result): Advice | undefined => {
     : 'Decide which of the two clusters clients should use.';
 };
 
-const afterDryRun = (result: Result): Advice => {
+const getDryRunAdvice = (result: RestoreResult): Advice => {
   const { obstacles, asked, inUse, replicationGroupId: id } = result;
-  if (wouldOnlyFail(result)) return stating('WouldFail', 'The restore would probably fail. Fix the cause below first.');
+  if (wouldOnlyFail(result))
+    return withStatement('WouldFail', 'The restore would probably fail. Fix the cause below first.');
   if (obstacles.length > 0) return 'The restore would not start. Fix the cause below first.';
   if (wouldJoin(result)) return 'Wait for the running restore. You will be paged when it finishes.';
   if (result.findings?.some(isWarning) && wouldMove(result) && !asked?.test)
@@ -282,11 +295,11 @@ const afterDryRun = (result: Result): Advice => {
   const creates = `A restore would create ${id}${asked?.empty ? ' without data' : ''}`;
   if (wouldMove(result)) return `${creates} and move clients to it.`;
   const stays = `${creates} but would not move clients.`;
-  return inUse?.condition === 'refusing' ? `${endRefusal(inUse.refusal, result)} ${stays}` : stays;
+  return inUse?.condition === 'refusing' ? `${describeRefusalRemedy(inUse.refusal, result)} ${stays}` : stays;
 };
 
 /** `first` comes before the run's notes. */
-const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice[] => {
+const listFacts = (result: RestoreResult, first: readonly Advice[] = []): readonly Advice[] => {
   const { outcome, reason, obstacles, notes, degraded, keys, endpoint, asked, replicationGroupId: id } = result;
   if (outcome === 'failed') return [storedAdvice(reason)];
   const isClear =
@@ -296,16 +309,16 @@ const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice
     !asked?.existing &&
     result.inUse?.condition !== 'refusing';
   return [
-    ...obstacles.map((obstacle) => storedAdvice(`Cause: ${ended(obstacle)}`)),
+    ...obstacles.map((blocker) => storedAdvice(`Cause: ${withFullStop(blocker)}`)),
     ...(outcome === 'planned' && result.inUse?.condition === 'unseen'
-      ? [stating('MayBeCutLink', cutLinkLine(result.region, result.inUse.region))]
+      ? [withStatement('MayBeCutLink', partitionLine(result.region, result.inUse.region))]
       : []),
     ...(isClear ? ['The checks found no problems. Only a restore test can verify permissions and capacity.'] : []),
     ...(keys === undefined ? [] : [`${id} holds ${keys} keys.`]),
     ...(endpoint === undefined ? [] : [`The parameter points to ${endpoint}.`]),
     ...degraded.map(
       (each) =>
-        `Not completed: ${ended(each)} This is retried every minute, and you will be notified when it succeeds.`,
+        `Not completed: ${withFullStop(each)} This is retried every minute, and you will be notified when it succeeds.`,
     ),
     ...first,
     ...notes.map((note) => statedNote(result, note)),
@@ -316,24 +329,24 @@ const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice
  * A report's notes are plain text. This tags the ones that say which data clients get, based on the report's other
  * fields.
  */
-const statedNote = ({ asked, dataFrom }: Result, note: string): Advice => {
-  if (asked?.existing || note === emptyLine) return stating('AllLost', storedAdvice(note));
-  const isOfData = dataFrom !== undefined && note.includes(dateOf(dataFrom));
-  return isOfData ? stating('DataFrom', storedAdvice(note), Date.parse(dataFrom)) : storedAdvice(note);
+const statedNote = ({ asked, dataFrom }: RestoreResult, note: string): Advice => {
+  if (asked?.existing || note === emptyLine) return withStatement('AllLost', storedAdvice(note));
+  const describesData = dataFrom !== undefined && note.includes(formatDateTime(dataFrom));
+  return describesData ? withStatement('DataFrom', storedAdvice(note), Date.parse(dataFrom)) : storedAdvice(note);
 };
 
 /**
  * Returns the advice after a failed restore. The error catalogue describes how a failover handles a failed publication,
  * but a restore is not retried automatically, so it needs different advice.
  */
-const afterFailure = ({ error, kind, asked, replicationGroupId: id }: Result): Advice => {
+const getFailureAdvice = ({ error, kind, asked, replicationGroupId: id }: RestoreResult): Advice => {
   const name = String(error?.Error);
   if (name === 'VerificationFailed')
     return 'Check whether clients can write. If they cannot, you will receive another page.';
   if (name === 'PublicationFailed') return `Fix the cause below and retry. ${id} exists but has no clients.`;
   if (name === 'BackupNotLoaded')
     return advice`AWS did not load the backup into ${id}. To recover its data, restore it to a node-based cluster: ${runbookSection('BackupNotLoaded')}`;
-  if (traitsOf({ kind }).needsProof && !asked?.empty && (name === 'ClusterRefused' || name === 'RestoreFailed'))
-    return advice`Fix the cause below and retry. ${onNodes}`;
-  return remedyOf(name) ?? 'Fix the cause below and retry.';
+  if (getKindTraits({ kind }).needsProof && !asked?.empty && (name === 'ClusterRefused' || name === 'RestoreFailed'))
+    return advice`Fix the cause below and retry. ${nodeBasedAdvice}`;
+  return getRemedy(name) ?? 'Fix the cause below and retry.';
 };

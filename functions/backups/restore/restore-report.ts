@@ -1,9 +1,9 @@
-import type { Restoration, RestoreReport, RestoreState } from '../../contract/restore.ts';
+import type { OpenedRestore, RestoreReport, RestoreState } from '../../contract/restore.ts';
 import { describeCaught } from '../../shared/errors.ts';
-import { durationOf } from '../../shared/time.ts';
-import { targetOf } from '../../state/published-parameter.ts';
+import { formatDuration } from '../../shared/time.ts';
+import { getTargetHost } from '../../state/published-parameter.ts';
 import { isWarning } from '../checks/findings.ts';
-import { fromText, originOf } from './empty.ts';
+import { describeOrigin, getClusterOrigin } from './empty.ts';
 
 /** Builds the report for a finished restore. Pure. */
 export const restoreReport = (
@@ -58,7 +58,7 @@ export const restoreReport = (
     return {
       ...base,
       outcome: 'planned',
-      reason: obstacles[0] ?? restore.findings?.find(isWarning)?.detail ?? nothingFound(restore),
+      reason: obstacles[0] ?? restore.findings?.find(isWarning)?.detail ?? noProblemsReason(restore),
     };
   if (obstacles.length > 0) return { ...base, outcome: 'held', reason: obstacles.join('; ') };
   if (cluster?.measured) {
@@ -67,16 +67,21 @@ export const restoreReport = (
       ...base,
       measured,
       outcome: 'passed',
-      reason: `after ${durationOf(measured.rtoSeconds * 1000)}, ${detail}`,
+      reason: `after ${formatDuration(measured.rtoSeconds * 1000)}, ${detail}`,
     };
   }
   if (cluster?.hasYielded) return { ...base, outcome: 'yielded', reason: cluster.detail };
   if (!published?.record) return { ...base, outcome: 'held', reason: published?.held ?? 'nothing was published' };
-  const endpoint = targetOf(published.record);
+  const endpoint = getTargetHost(published.record);
   return restore.existing
     ? { ...base, endpoint, outcome: 'published', reason: `the parameter points to ${region}` }
-    : { ...base, endpoint, outcome: 'restored', reason: `${cache} was restored ${fromText(originOf(restore))}` };
+    : {
+        ...base,
+        endpoint,
+        outcome: 'restored',
+        reason: `${cache} was restored ${describeOrigin(getClusterOrigin(restore))}`,
+      };
 };
 
-const nothingFound = ({ existing }: Restoration): string =>
+const noProblemsReason = ({ existing }: OpenedRestore): string =>
   `no problems were found${existing ? '' : '; only a restore test can verify permissions and capacity'}`;

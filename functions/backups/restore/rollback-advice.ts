@@ -3,11 +3,11 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
-import { commandOf, gdfCommand } from '../../paging/pages/gdf-command.ts';
+import { gdfCommand, toGdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
-import { refugeOf } from '../checks/refuge.ts';
-import { awaitDeletion, deletionWithSnapshot } from '../deletion.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { awaitDeletion, buildDeleteWithSnapshot } from '../deletion.ts';
 
 type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
 
@@ -17,20 +17,30 @@ type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
  */
 export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Guidance => {
   const { cache: name, region, outcome, obstacles, asked, backup, servedBy, dns, replicationGroupId: id } = report;
-  const here = { region, machine: names.restore, input: { cache: name, ...asked, backup } };
-  const { clusterId: _, ...abroad } = here.input;
-  const rehearsal = { ...here, input: { ...here.input, dryRun: true } };
+  const localRequest = { region, machine: names.restore, input: { cache: name, ...asked, backup } };
+  const { clusterId: _, ...remoteInput } = localRequest.input;
+  const dryRunRequest = { ...localRequest, input: { ...localRequest.input, dryRun: true } };
   if (asked?.backup === undefined || outcome !== 'planned')
     return {
       todo: `Nothing was changed. ${servedBy === region ? (dnsTodo(dns) ?? 'If clients have the right data, no action is needed.') : `Repair or replace ${id}. The dry run below shows the steps, starting with its deletion.`}`,
       facts: [advice`To list the backups, run: ${gdfCommand('backups', name)}`],
       requests: [
-        { ...rehearsal, why: `To see how to ${servedBy === region ? 'roll back to' : `replace ${id} from`} ${backup}` },
+        {
+          ...dryRunRequest,
+          why: `To see how to ${servedBy === region ? 'roll back to' : `replace ${id} from`} ${backup}`,
+        },
       ],
     };
-  const other = refugeOf(cache, region);
+  const other = getRecoveryRegion(cache, region);
   const elsewhere: readonly PageRequest[] = cache.restore[other]
-    ? [{ ...here, region: other, input: abroad, why: `To restore it in ${other} instead, which does not delete ${id}` }]
+    ? [
+        {
+          ...localRequest,
+          region: other,
+          input: remoteInput,
+          why: `To restore it in ${other} instead, which does not delete ${id}`,
+        },
+      ]
     : [];
   if (obstacles.length > 1)
     return {
@@ -46,7 +56,7 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
       ...(cache.restore[region]?.warmUp ? ['Clients may connect before your warmUp function finishes.'] : []),
     ],
     requests: elsewhere,
-    commands: stepsInPlace(report, here),
+    commands: stepsInPlace(report, localRequest),
   };
 };
 
@@ -56,7 +66,7 @@ const stepsInPlace = (
 ): readonly PageCommand[] => [
   {
     why: `1. To roll back in ${region}, delete ${id} with a final snapshot`,
-    command: deletionWithSnapshot({ region, id, kind }, new Date(closedAt)),
+    command: buildDeleteWithSnapshot({ region, id, kind }, new Date(closedAt)),
   },
   {
     why: `2. Wait until it is gone. ${awaitDeletion({ region, id, kind }).how}`,
@@ -64,7 +74,7 @@ const stepsInPlace = (
   },
   {
     why: '3. Restore the backup',
-    gdf: commandOf(request),
+    gdf: toGdfCommand(request),
     command: advice`Start an execution of the "${machineName(names.restore)}" state machine in ${region} with:\n${JSON.stringify(request.input)}`,
   },
 ];

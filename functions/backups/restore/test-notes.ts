@@ -1,7 +1,7 @@
 import type { Manifest } from '../../contract/manifest.ts';
-import type { ClusterOrder } from '../../contract/restore.ts';
-import { durationOf } from '../../shared/time.ts';
-import { bytesOf } from '../choose-backup.ts';
+import type { CreateClusterRequest } from '../../contract/restore.ts';
+import { formatDuration } from '../../shared/time.ts';
+import { getBackupBytes } from '../choose-backup.ts';
 
 /** The notes from a restore test: what it costs and what AWS did. Pure. */
 
@@ -15,7 +15,7 @@ const prices = {
 };
 
 /** Describes the charges while a test cluster exists. */
-export const costOfTest = (order: ClusterOrder, manifest: Manifest): string => {
+export const describeTestCost = (order: CreateClusterRequest, manifest: Manifest): string => {
   const { nodeType, replicas, slots, engine, kept } = order;
   if (nodeType !== undefined) {
     const nodes = (replicas + 1) * Math.max(1, slots.length);
@@ -23,17 +23,17 @@ export const costOfTest = (order: ClusterOrder, manifest: Manifest): string => {
   }
   const { perGbHour, perMillionEcpu, leastGb } = engine === 'valkey' ? prices.valkey : prices.redis;
   const { minGb = 0, minEcpu = 0 } = { ...kept?.limits };
-  const gb = Math.max(leastGb, minGb, (manifest.storedBytes ?? bytesOf(manifest)) / 1e9);
+  const gb = Math.max(leastGb, minGb, (manifest.storedBytes ?? getBackupBytes(manifest)) / 1e9);
   const usd = Math.max(0.01, gb * perGbHour + (minEcpu * 3600 * perMillionEcpu) / 1e6);
   const billed = `${Number(gb.toFixed(1))} GB${minEcpu > 0 ? ` and ${minEcpu} ECPUs per second` : ''}`;
   return `The test is billed for about ${billed}, which is US$ ${usd.toFixed(2)} per hour at us-east-1 prices.`;
 };
 
-const mostFiles = 10;
+const maxListedFiles = 10;
 
 /** Describes the files in a backup's export. It does not include any cache keys, so it is safe to share. */
 export const exportNote = ({ engine, engineVersion, shards }: Manifest): string => {
-  const files = shards.slice(0, mostFiles).map(({ key, bytes }) => `${key} (${bytes} bytes)`);
+  const files = shards.slice(0, maxListedFiles).map(({ key, bytes }) => `${key} (${bytes} bytes)`);
   const count = `${shards.length} ${shards.length === 1 ? 'file' : 'files'}`;
   return `AWS exported ${engine} ${engineVersion} as ${count}: ${files.join(', ')}.`;
 };
@@ -46,7 +46,7 @@ export const withState = (
   { status, afterMs }: { readonly status: string; readonly afterMs: number },
 ): string[] => {
   const state = `AWS reported the state ${status} after`;
-  return seen.some((note) => note.startsWith(state)) ? [...seen] : [...seen, `${state} ${durationOf(afterMs)}.`];
+  return seen.some((note) => note.startsWith(state)) ? [...seen] : [...seen, `${state} ${formatDuration(afterMs)}.`];
 };
 
 /**

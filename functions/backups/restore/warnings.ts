@@ -1,13 +1,13 @@
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Limits, Manifest } from '../../contract/manifest.ts';
 import type { Region } from '../../contract/region.ts';
-import type { ClusterOrder } from '../../contract/restore.ts';
-import type { Present } from '../../contract/restore-checks.ts';
+import type { CreateClusterRequest } from '../../contract/restore.ts';
+import type { CurrentCluster } from '../../contract/restore-checks.ts';
 import type { CallResult } from '../../ports.ts';
-import { dateOf } from '../../shared/time.ts';
-import { canonical } from '../../state/published-parameter.ts';
+import { formatDateTime } from '../../shared/time.ts';
+import { canonicalJson } from '../../state/published-parameter.ts';
 import type { Finding } from '../checks/findings.ts';
-import { type FoundBackup, isComplete, newestBackup } from '../choose-backup.ts';
+import { type FoundBackup, findLatestGoodBackup, isComplete } from '../choose-backup.ts';
 import { compareEngines, engineText } from './engine.ts';
 
 /** Warnings about things that would not block a restore but would be a surprise afterwards. Pure. */
@@ -19,20 +19,20 @@ const warning = (subject: string, detail: string, todo: string): readonly Findin
 const smallSizes = ['micro', 'small', 'medium', 'large', 'xlarge'];
 
 /** Ranks the sizes within a node family. */
-const rankOf = (size: string): number =>
+const rankSize = (size: string): number =>
   smallSizes.includes(size) ? smallSizes.indexOf(size) : smallSizes.length + Number.parseInt(size, 10);
 
 /** Undefined for node types from different families, because their names do not show which has more memory. */
 const isLarger = (nodeType: string, than: string): boolean | undefined => {
   const [[, family, size = ''], [, otherFamily, otherSize = '']] = [nodeType.split('.'), than.split('.')];
-  return family === otherFamily ? rankOf(size) > rankOf(otherSize) : undefined;
+  return family === otherFamily ? rankSize(size) > rankSize(otherSize) : undefined;
 };
 
 /**
  * Returns the node type of a cache that was scaled up after its backup. A scaled-down node type is not used, because it
  * may be too small for the backup. A serverless cache's backup has no node type.
  */
-export const grownNodeType = ({ nodeType }: Present, backup: Pick<Manifest, 'nodeType'>): string | undefined =>
+export const grownNodeType = ({ nodeType }: CurrentCluster, backup: Pick<Manifest, 'nodeType'>): string | undefined =>
   nodeType && (!backup.nodeType || isLarger(nodeType, backup.nodeType)) ? nodeType : undefined;
 
 /**
@@ -40,8 +40,8 @@ export const grownNodeType = ({ nodeType }: Present, backup: Pick<Manifest, 'nod
  * backup.
  */
 export const changeWarnings = (
-  order: Pick<ClusterOrder, 'nodeType' | 'replicas' | 'kept'>,
-  { present, manifest }: { readonly present: Present; readonly manifest: Manifest },
+  order: Pick<CreateClusterRequest, 'nodeType' | 'replicas' | 'kept'>,
+  { present, manifest }: { readonly present: CurrentCluster; readonly manifest: Manifest },
 ): readonly Finding[] => {
   const { nodeType = manifest.nodeType, shards = 0, replicas = 0 } = present;
   const fewer = [
@@ -49,9 +49,9 @@ export const changeWarnings = (
     ...(replicas > order.replicas ? [`${order.replicas} of its ${replicas} replicas per shard`] : []),
   ];
   return [
-    ...otherEngine(manifest, present),
-    ...(order.nodeType ? otherMode(manifest, present) : []),
-    ...otherLimits(order.kept?.limits, present),
+    ...engineWarnings(manifest, present),
+    ...(order.nodeType ? clusterModeWarnings(manifest, present) : []),
+    ...limitWarnings(order.kept?.limits, present),
     ...(!nodeType || !order.nodeType || isLarger(nodeType, order.nodeType) === false
       ? []
       : warning(
@@ -70,7 +70,7 @@ export const changeWarnings = (
 };
 
 /** A restore preserves an upgrade, but an engine cannot load files from a later version. */
-const otherEngine = (manifest: Manifest, { runs }: Present): readonly Finding[] =>
+const engineWarnings = (manifest: Manifest, { runs }: CurrentCluster): readonly Finding[] =>
   runs && compareEngines(runs, manifest) < 0
     ? warning(
         'engine',
@@ -80,7 +80,7 @@ const otherEngine = (manifest: Manifest, { runs }: Present): readonly Finding[] 
     : [];
 
 /** To its clients, a serverless cache behaves as if cluster mode were enabled. */
-const otherMode = (manifest: Manifest, { cluster = manifest.cluster }: Present): readonly Finding[] =>
+const clusterModeWarnings = (manifest: Manifest, { cluster = manifest.cluster }: CurrentCluster): readonly Finding[] =>
   cluster === manifest.cluster
     ? []
     : warning(
@@ -89,11 +89,11 @@ const otherMode = (manifest: Manifest, { cluster = manifest.cluster }: Present):
         'Its clients must be configured for that mode.',
       );
 
-const otherLimits = (ordered: Limits | undefined, { limits }: Present): readonly Finding[] =>
-  limits && canonical(limits) !== canonical({ ...ordered })
+const limitWarnings = (requested: Limits | undefined, { limits }: CurrentCluster): readonly Finding[] =>
+  limits && canonicalJson(limits) !== canonicalJson({ ...requested })
     ? warning(
         'layout',
-        `The usage limits have changed since the backup, so the restored cache would have ${limitsText({ ...ordered })}`,
+        `The usage limits have changed since the backup, so the restored cache would have ${limitsText({ ...requested })}`,
         'Change them after the restore.',
       )
     : [];
@@ -106,7 +106,7 @@ export const limitsText = ({ minGb, maxGb, minEcpu, maxEcpu }: Limits): string =
   return parts.join(', and ') || 'no usage limits';
 };
 
-interface Abroad {
+interface RemoteBackup {
   readonly cache: BackedUpCache;
   readonly there: Region;
   /** The latest good backup created in that Region. */
@@ -119,7 +119,7 @@ interface Abroad {
  */
 export const newerBackupWarnings = (
   found: readonly FoundBackup[],
-  { cache, there, newest }: Abroad,
+  { cache, there, newest }: RemoteBackup,
 ): readonly Finding[] => {
   const subject = 'newerBackup';
   if (newest.outcome !== 'answered') {
@@ -128,20 +128,20 @@ export const newerBackupWarnings = (
   }
   if (!newest.value) return [];
   const { backup, dataFrom } = newest.value;
-  const best = newestBackup(found)?.manifest;
+  const best = findLatestGoodBackup(found)?.manifest;
   // This Region may have the copy but consider it suspect.
   const isCopied = found.filter(isComplete).some(({ manifest }) => manifest.dataFrom === dataFrom);
   if (isCopied || (best && Date.parse(dataFrom) <= Date.parse(best.dataFrom))) return [];
   return warning(
     subject,
-    `${there} has a newer backup, ${backup}, with data as of ${dateOf(dataFrom)}. S3 has not replicated it to this Region yet`,
+    `${there} has a newer backup, ${backup}, with data as of ${formatDateTime(dataFrom)}. S3 has not replicated it to this Region yet`,
     `To get that data, wait for it to replicate${cache.restore[there] ? `, or restore in ${there}` : ''}.`,
   );
 };
 
 /** `blocker` is the reason that Route 53 would not allow the DNS record to be changed. */
-export const dnsWarnings = (record: string, obstacle: CallResult<string | undefined>): readonly Finding[] => {
-  const why = obstacle.outcome === 'answered' ? obstacle.value : `Route 53 cannot be read (${obstacle.detail})`;
+export const dnsWarnings = (record: string, blocker: CallResult<string | undefined>): readonly Finding[] => {
+  const why = blocker.outcome === 'answered' ? blocker.value : `Route 53 cannot be read (${blocker.detail})`;
   return why === undefined
     ? []
     : warning(

@@ -1,31 +1,31 @@
 import { advice } from '../../contract/advice.ts';
-import type { BackupReport, Written } from '../../contract/backup-run.ts';
+import type { BackupReport, WrittenManifest } from '../../contract/backup-run.ts';
 import { names } from '../../contract/names.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { drainedQueueLines } from '../advice/words.ts';
+import { drainedQueueLines } from '../advice/messages.ts';
 
 /** The page for a failed or suspect backup. */
-export const backupPage = (report: BackupReport, execution: string, written?: Written): Page => {
+export const backupPage = (report: BackupReport, execution: string, written?: WrittenManifest): Page => {
   const { cache, region, outcome, reason, backup } = report;
-  const isDoubtful = outcome === 'doubtful';
+  const isSuspect = outcome === 'doubtful';
   return {
     kind: 'backup',
     datastore: cache,
     region,
-    headline: isDoubtful ? 'suspect' : outcome,
+    headline: isSuspect ? 'suspect' : outcome,
     execution,
     about: ['Backups'],
     // A backup that fails on every scheduled run is a single problem.
     occasion: outcome,
-    ...(isDoubtful && written?.isQuiet && { wakes: false }),
-    clients: { state: isDoubtful ? 'unchecked' : 'unaffected' },
-    todo: isDoubtful
+    ...(isSuspect && written?.isQuiet && { wakes: false }),
+    clients: { state: isSuspect ? 'unchecked' : 'unaffected' },
+    todo: isSuspect
       ? 'Check whether the cache has lost its data.'
       : backup === undefined
         ? 'Fix the cause below and start the backup again.'
         : 'Find out why older backups could not be deleted.',
-    facts: isDoubtful
+    facts: isSuspect
       ? [
           `${backup} is complete but suspect: ${reason}.`,
           'Until you accept the current contents of the cache, a restore will use an older backup. The backup-age alarm will fire when that backup is too old.',
@@ -35,7 +35,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
         ]
       : [reason, backup === undefined ? 'No backup was created. Earlier backups are kept.' : `${backup} is complete.`],
     requests: [
-      isDoubtful
+      isSuspect
         ? {
             why: 'If the cache contents are correct',
             condition: 'if',

@@ -6,7 +6,12 @@ import type { Region } from '../../contract/region.ts';
 import type { ShardReading } from '../../contract/touch.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { believedOf, doubtOf, type Judged, misleadingOf } from '../parameter/trust.ts';
+import {
+  describeSuspectParameter,
+  type EvaluatedParameter,
+  findMisleadingParameter,
+  findTrustedParameter,
+} from '../parameter/trust.ts';
 
 /** Selects the cluster to back up. Backups follow a cache's clients, or a Global Datastore's primary. */
 
@@ -14,14 +19,15 @@ import { believedOf, doubtOf, type Judged, misleadingOf } from '../parameter/tru
  * An edited parameter neither stops backups of the active cluster nor starts backups of another one. `inDns` is the
  * epoch stored next to the DNS record.
  */
-export const regionOfClients = (
-  judged: readonly Judged[],
+export const getClientsRegion = (
+  judged: readonly EvaluatedParameter[],
   { home, inDns }: { readonly home: Region; readonly inDns?: Epoch | undefined },
 ): Region => {
-  const [believed, misleading] = [believedOf(judged)?.parameter, misleadingOf(judged)];
-  if (inDns && (!believed || compareEpochs(inDns, believed.epoch) > 0)) return inDns.region;
-  if (!believed && misleading) throw new BackupFailed(`cannot determine where clients write: ${doubtOf(misleading)}`);
-  return believed?.primaryRegion ?? home;
+  const [trusted, misleading] = [findTrustedParameter(judged)?.parameter, findMisleadingParameter(judged)];
+  if (inDns && (!trusted || compareEpochs(inDns, trusted.epoch) > 0)) return inDns.region;
+  if (!trusted && misleading)
+    throw new BackupFailed(`cannot determine where clients write: ${describeSuspectParameter(misleading)}`);
+  return trusted?.primaryRegion ?? home;
 };
 
 interface Members {
@@ -37,11 +43,11 @@ interface Members {
  * Returns the Region that creates the backup: the primary Region if it is one of the cache's two Regions, and otherwise
  * the first of them that has a member and responds. Undefined if there is none.
  */
-export const makerOf = ({ cache, datastore, primary, silent }: Members): Region | undefined => {
-  const able = [cache.home, ...Object.keys(cache.replicationGroups)].filter(
+export const chooseBackupRegion = ({ cache, datastore, primary, silent }: Members): Region | undefined => {
+  const eligible = [cache.home, ...Object.keys(cache.replicationGroups)].filter(
     (each) => datastore.replicationGroups[each],
   );
-  return able.includes(primary) ? primary : able.find((each) => !silent.includes(each));
+  return eligible.includes(primary) ? primary : eligible.find((each) => !silent.includes(each));
 };
 
 interface Member {
@@ -61,7 +67,7 @@ const heartbeatWithinMs = 5 * minuteMs;
  */
 export const isCurrent = ({ role, isPublished, shards, now }: Member): boolean => {
   if (role !== 'SECONDARY') return isPublished;
-  const isBeating = ({ heartbeat }: ShardReading) =>
+  const hasRecentHeartbeat = ({ heartbeat }: ShardReading) =>
     heartbeat && now.getTime() - heartbeat.writtenAt < heartbeatWithinMs;
-  return shards.length > 0 && shards.every(isBeating);
+  return shards.length > 0 && shards.every(hasRecentHeartbeat);
 };

@@ -2,7 +2,7 @@ import type { ObjectView, SnapshotView } from '../../backup-ports.ts';
 import type { Progress } from '../../contract/backup-run.ts';
 import { BackupFailed } from '../../contract/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { filesOf, manifestKey } from '../catalog.ts';
+import { listBackupFiles, manifestKey } from '../catalog.ts';
 
 interface Export {
   readonly backup: string;
@@ -21,8 +21,8 @@ const stuckAfterMs = 10 * minuteMs;
  * Returns the progress of a snapshot export, and whether the export must be started. Throws `BackupFailed` if
  * ElastiCache finished with files that are not a valid backup. Pure.
  */
-export const judgeExport = ({ backup, bucket, snapshot, listed, now }: Export): Progress & { isDue: boolean } => {
-  const files = filesOf(backup, listed);
+export const evaluateExport = ({ backup, bucket, snapshot, listed, now }: Export): Progress & { isDue: boolean } => {
+  const files = listBackupFiles(backup, listed);
   if (snapshot.status.endsWith('failed')) throw new BackupFailed(`the snapshot ${backup} is ${snapshot.status}`);
   // A snapshot cannot be deleted while ElastiCache is exporting it.
   const isIdle = snapshot.status === 'available';
@@ -35,7 +35,7 @@ export const judgeExport = ({ backup, bucket, snapshot, listed, now }: Export): 
   const detail = `${bucket} has ${files.length} of its files, and the snapshot is ${snapshot.status}`;
   if (!isIdle || written.length === 0) return { isOver: false, isDue: isIdle, detail };
   const quietMs = now.getTime() - Math.max(...written.map(({ writtenAt }) => Date.parse(writtenAt)));
-  const flaw = flawOf(files);
+  const flaw = findExportFlaw(files);
   if (flaw === undefined || quietMs < stuckAfterMs)
     return { isOver: flaw === undefined && quietMs >= settledAfterMs, isDue: false, detail };
   const keys = written.slice(0, 5).map(({ key }) => key);
@@ -45,7 +45,7 @@ export const judgeExport = ({ backup, bucket, snapshot, listed, now }: Export): 
 };
 
 /** ElastiCache numbers the files in an export. It is not known whether the numbering starts at 0 or 1. */
-export const flawOf = (files: readonly ObjectView[]): string | undefined => {
+export const findExportFlaw = (files: readonly ObjectView[]): string | undefined => {
   if (files.length === 0) return 'without any .rdb file';
   const numbers = files.flatMap(({ key }) => /-(\d{4})\.rdb$/.exec(key)?.[1] ?? []).map(Number);
   return Math.max(...numbers) > files.length ? 'with a gap in its file numbering' : undefined;

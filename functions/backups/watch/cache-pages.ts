@@ -1,27 +1,27 @@
-import { advice, stating } from '../../contract/advice.ts';
-import type { Group } from '../../contract/availability.ts';
-import { type Cluster, clustersOf, spareIn } from '../../contract/backup-clusters.ts';
+import { advice, withStatement } from '../../contract/advice.ts';
+import type { ClientGroup } from '../../contract/availability.ts';
+import { type Cluster, getSpareId, listCacheClusters } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Availability } from '../../health/availability.ts';
-import type { Trouble } from '../../paging/incidents.ts';
-import { namesPath } from '../../paging/lead/reach.ts';
+import type { AlertKey } from '../../paging/incidents.ts';
+import { declaresPath } from '../../paging/lead/reach.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { ended } from '../../shared/sentence.ts';
-import { existingRequest, mayStop } from '../advice/requests.ts';
-import { type CacheHere, clusterIn } from '../catalog.ts';
-import { refugeOf, settingsToAdd } from '../checks/refuge.ts';
-import type { Doubted } from '../parameter/trust.ts';
-import { doubtOf } from '../parameter/trust.ts';
-import { type Counted, holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
-import type { Recalled } from './observation.ts';
+import { withFullStop } from '../../shared/sentence.ts';
+import { existingRequest, mayStopCaveat } from '../advice/requests.ts';
+import { getConfiguredClusterId, type LocalCache } from '../catalog.ts';
+import { getRecoveryRegion, settingsToAdd } from '../checks/recovery-region.ts';
+import type { SuspectParameter } from '../parameter/trust.ts';
+import { describeSuspectParameter } from '../parameter/trust.ts';
+import { type CountedCluster, holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
+import type { RecalledParameters } from './observation.ts';
 
-export interface Left extends CacheHere {
+export interface ClientDeparture extends LocalCache {
   /** This Region's cluster, and the one that clients use now. */
-  readonly left: Counted;
-  readonly used: Counted;
+  readonly left: CountedCluster;
+  readonly used: CountedCluster;
   /**
    * The active cluster was created without data. That may have been long ago, so it does not prove that `left` is
    * obsolete.
@@ -30,11 +30,11 @@ export interface Left extends CacheHere {
   /** The time of the cutover, if this Region learned of it late. Whoever made it may no longer be around. */
   readonly missedAt?: string | undefined;
   /** The open incidents of the outage that the cutover ends. */
-  readonly open: readonly Trouble[];
+  readonly open: readonly AlertKey[];
 }
 
 /** The page for clients that have moved from this Region's cluster to another Region's. */
-export const cacheFollowsPage = ({
+export const cacheMovedPage = ({
   name,
   cache,
   here,
@@ -44,7 +44,7 @@ export const cacheFollowsPage = ({
   isEmptied,
   missedAt,
   open,
-}: Left): Page => ({
+}: ClientDeparture): Page => ({
   kind: 'over',
   datastore: name,
   region: here,
@@ -72,7 +72,7 @@ export const cacheFollowsPage = ({
             ...existingRequest(
               { name, cache },
               left,
-              `To move clients back to ${left.id} and lose their writes since the cutover, if its data is intact ${mayStop}`,
+              `To move clients back to ${left.id} and lose their writes since the cutover, if its data is intact ${mayStopCaveat}`,
             ),
             condition: 'if',
           },
@@ -83,12 +83,12 @@ export const cacheFollowsPage = ({
       ]
     : [],
   // Applications in this Region may now be unable to write, and no check would detect that.
-  ...(missedAt && !namesPath(cache, { from: here, to: published }) && { wakes: true, occasion: missedAt }),
-  ends: [...new Set<Trouble>(['ALARM', ...open])],
+  ...(missedAt && !declaresPath(cache, { from: here, to: published }) && { wakes: true, occasion: missedAt }),
+  ends: [...new Set<AlertKey>(['ALARM', ...open])],
 });
 
-const nextRestoreLines = ({ name, cache, here, left, used }: Omit<Left, 'open'>): readonly string[] => {
-  if (spareIn(cache, here) !== undefined) return [];
+const nextRestoreLines = ({ name, cache, here, left, used }: Omit<ClientDeparture, 'open'>): readonly string[] => {
+  if (getSpareId(cache, here) !== undefined) return [];
   return cache.restore[here]
     ? [`If ${used.region} is lost, no backup can be restored in this Region while ${left.id} exists.`]
     : [
@@ -98,7 +98,7 @@ const nextRestoreLines = ({ name, cache, here, left, used }: Omit<Left, 'open'>)
 
 /** The page for a parameter that points to a different cluster in this Region, although no run has reported it. */
 export const unreportedMovePage = (
-  { name, here }: CacheHere,
+  { name, here }: LocalCache,
   { left, used, endpoint }: { readonly left: Cluster; readonly used: Cluster; readonly endpoint: string },
 ): Page => ({
   kind: 'ledTo',
@@ -109,18 +109,21 @@ export const unreportedMovePage = (
   clients: { state: 'unchecked' },
   summary: `The parameter now points to ${used.id} in ${here}.`,
   move: { stage: 'done', from: left.region, to: here },
-  todo: stating(
+  todo: withStatement(
     'RestartClients',
     `Restart any clients with long-lived connections, because they may still be writing to ${left.id} in ${left.region}.`,
   ),
   facts: [
     `The parameter points to ${endpoint}. Either a restore ended early, or someone published it manually.`,
-    stating('AllLost', `Clients get the data that is currently in ${used.id}. Keys are not copied from ${left.id}.`),
+    withStatement(
+      'AllLost',
+      `Clients get the data that is currently in ${used.id}. Keys are not copied from ${left.id}.`,
+    ),
   ],
   requests: [{ why: 'To back up the new cluster', region: here, machine: names.backup, input: { cache: name } }],
 });
 
-interface Followed extends CacheHere {
+interface DnsUpdate extends LocalCache {
   readonly record: string;
   /** The DNS record's previous host and its current one. */
   readonly from?: string | undefined;
@@ -131,7 +134,7 @@ interface Followed extends CacheHere {
  * The page for a DNS record that `WatchCaches` has corrected for a cache that accepts writes. Either a restore could
  * not update it, or it was edited.
  */
-export const recordFollowsPage = ({ name, here, record, from, endpoint }: Followed): Page => ({
+export const dnsRecordUpdatedPage = ({ name, here, record, from, endpoint }: DnsUpdate): Page => ({
   kind: 'over',
   datastore: name,
   region: here,
@@ -146,7 +149,7 @@ export const recordFollowsPage = ({ name, here, record, from, endpoint }: Follow
   todo:
     from === undefined
       ? `If you pointed clients to the cluster manually, point them back to ${record}.`
-      : stating(
+      : withStatement(
           'RestartClients',
           `Restart any clients with long-lived connections through ${record}, because they may still be writing to ${from}.`,
         ),
@@ -164,18 +167,18 @@ export const recordFollowsPage = ({ name, here, record, from, endpoint }: Follow
 });
 
 /** `published` shows which Regions are not responding. */
-type Seen = CacheHere & { readonly published?: Recalled['published'] | undefined };
+type ObservedCache = LocalCache & { readonly published?: RecalledParameters['published'] | undefined };
 
 /** A parameter that `WatchCaches` can neither confirm nor repair. */
-export interface Unconfirmed extends Seen {
-  readonly doubted: Doubted;
+export interface UnconfirmedParameter extends ObservedCache {
+  readonly doubted: SuspectParameter;
   /** The cluster that clients should use, according to the parameters that nothing contradicts. */
   readonly believed: Cluster | undefined;
   /** The result of a write through this Region's parameter, if it has one. */
   readonly availability: Pick<Availability, 'state'> | undefined;
 }
 
-const unconfirmedIn = (datastore: string, region: string): Omit<Page, 'clients' | 'todo' | 'facts'> => ({
+const unconfirmedPageFields = (datastore: string, region: string): Omit<Page, 'clients' | 'todo' | 'facts'> => ({
   kind: 'difference',
   datastore,
   region,
@@ -193,11 +196,11 @@ export const cacheUnconfirmedPage = ({
   doubted,
   believed,
   availability,
-}: Unconfirmed): Page => {
+}: UnconfirmedParameter): Page => {
   const isWrong = doubted.verdict === 'refuted';
-  const isForPeople = doubted.verdict !== 'unknown';
-  const clusters = isWrong && believed !== undefined ? [believed] : clustersOf(cache);
-  const group: Group = {
+  const needsOperator = doubted.verdict !== 'unknown';
+  const clusters = isWrong && believed !== undefined ? [believed] : listCacheClusters(cache);
+  const group: ClientGroup = {
     kind: 'parameter',
     name: doubted.region,
     mayBeHighest: true,
@@ -206,55 +209,68 @@ export const cacheUnconfirmedPage = ({
   };
   const isServedHere = availability?.state === 'served' && doubted.region !== here;
   return {
-    ...unconfirmedIn(name, here),
+    ...unconfirmedPageFields(name, here),
     clients: { state: 'unchecked', groups: [group] },
-    move: isForPeople && clusters.some(({ region }) => region !== cache.home) ? fromHome(cache) : undefined,
-    todo: isForPeople
+    move:
+      needsOperator && clusters.some(({ region }) => region !== cache.home) ? moveToRecoveryRegion(cache) : undefined,
+    todo: needsOperator
       ? 'Move all clients to the cluster that has the current data.'
       : `Find out why ${doubted.parameter.primaryRegion} does not confirm the parameter.`,
     facts: [
-      `Not confirmed: ${doubtOf(doubted)}.`,
+      `Not confirmed: ${describeSuspectParameter(doubted)}.`,
       ...(isServedHere ? [`A test write through the parameter in ${here} succeeded.`] : []),
-      isForPeople
+      needsOperator
         ? `Check CloudTrail (PutParameter) to see who wrote ${names.endpointParameter(name)} in ${doubted.region}. Alternatively, the Regions may have different configurations.`
         : `${here} will copy the parameter once it is confirmed.`,
       `Until then, ${here} will not change its parameter or the DNS record. This page repeats hourly.`,
     ],
-    requests: (isForPeople ? clusters : []).map((cluster) => moveOfAll({ name, cache, published }, cluster)),
+    requests: (needsOperator ? clusters : []).map((cluster) =>
+      moveAllClientsRequest({ name, cache, published }, cluster),
+    ),
   };
 };
 
-const fromHome = (cache: BackedUpCache): Page['move'] => ({ stage: 'offered', to: refugeOf(cache) });
+const moveToRecoveryRegion = (cache: BackedUpCache): Page['move'] => ({
+  stage: 'offered',
+  to: getRecoveryRegion(cache),
+});
 
-const moveOfAll = ({ published, ...subject }: Omit<Seen, 'here'>, cluster: Cluster): PageRequest => {
-  const isDark = published?.get(cluster.region)?.outcome === 'dark';
-  const why = `To move all clients to ${cluster.id}, if it has the current data${isDark ? ', once its Region responds' : ''} ${mayStop}`;
-  return { ...existingRequest(subject, cluster, why), purpose: 'PointClients', condition: isDark ? 'once' : 'if' };
+const moveAllClientsRequest = (
+  { published, ...subject }: Omit<ObservedCache, 'here'>,
+  cluster: Cluster,
+): PageRequest => {
+  const isUnreachable = published?.get(cluster.region)?.outcome === 'dark';
+  const why = `To move all clients to ${cluster.id}, if it has the current data${isUnreachable ? ', once its Region responds' : ''} ${mayStopCaveat}`;
+  return {
+    ...existingRequest(subject, cluster, why),
+    purpose: 'PointClients',
+    condition: isUnreachable ? 'once' : 'if',
+  };
 };
 
 /** The page for a Region that has lost its parameter and cannot determine which cluster clients use. */
-export const cacheUnpublishedPage = ({ name, cache, here, published }: Seen, why: string): Page => ({
-  ...unconfirmedIn(name, here),
+export const cacheUnpublishedPage = ({ name, cache, here, published }: ObservedCache, why: string): Page => ({
+  ...unconfirmedPageFields(name, here),
   clients: {
     state: 'unchecked',
     groups: [{ kind: 'parameter', name: here, state: 'unserved', why: 'it does not contain an endpoint' }],
   },
-  move: fromHome(cache),
+  move: moveToRecoveryRegion(cache),
   todo: 'Move all clients to the cluster that has the current data.',
   facts: [
-    `${names.endpointParameter(name)} is missing or invalid in ${here}, and cannot be read in ${refugeOf(cache, here)}.`,
-    `${here} will not publish ${clusterIn(cache, here)}, because clients may have left it: ${why}.`,
+    `${names.endpointParameter(name)} is missing or invalid in ${here}, and cannot be read in ${getRecoveryRegion(cache, here)}.`,
+    `${here} will not publish ${getConfiguredClusterId(cache, here)}, because clients may have left it: ${why}.`,
     'This page repeats hourly.',
   ],
-  requests: clustersOf(cache).map((cluster) => moveOfAll({ name, cache, published }, cluster)),
+  requests: listCacheClusters(cache).map((cluster) => moveAllClientsRequest({ name, cache, published }, cluster)),
 });
 
 /**
  * The page for a deployment that removed the spare that clients use. Publishing the first cluster would send them back
  * to stale data.
  */
-export const spareRemovedPage = ({ name, here }: CacheHere, spare: string): Page => ({
-  ...unconfirmedIn(name, here),
+export const spareRemovedPage = ({ name, here }: LocalCache, spare: string): Page => ({
+  ...unconfirmedPageFields(name, here),
   clients: { state: 'unchecked' },
   summary: `The parameter points to ${spare}, which is no longer in the configuration.`,
   todo: `Set backups.${name}.restore.${here}.spare back to '${spare}' and deploy to both Regions.`,
@@ -269,12 +285,12 @@ export const spareRemovedPage = ({ name, here }: CacheHere, spare: string): Page
  * cannot be read.
  */
 export const cacheReplacedPage = (
-  { name, cache, here, own }: CacheHere & { readonly own: Cluster },
+  { name, cache, here, own }: LocalCache & { readonly own: Cluster },
   why: string,
 ): Page => {
-  const there = refugeOf(cache, here);
+  const otherRegion = getRecoveryRegion(cache, here);
   return {
-    ...unconfirmedIn(name, here),
+    ...unconfirmedPageFields(name, here),
     clients: {
       state: 'unchecked',
       groups: [
@@ -283,14 +299,14 @@ export const cacheReplacedPage = (
           name: here,
           mayBeHighest: true,
           state: 'unknown',
-          why: `${there} appears to have taken over`,
+          why: `${otherRegion} appears to have taken over`,
         },
       ],
     },
-    todo: stating('StrayWrites', `Keep writers away from ${own.id}. Its keys are not copied to ${there}.`),
+    todo: withStatement('StrayWrites', `Keep writers away from ${own.id}. Its keys are not copied to ${otherRegion}.`),
     facts: [
-      `The DNS record was left unchanged: ${ended(why)}`,
-      `${here} will copy the parameter from ${there} once it can read it. This page repeats hourly.`,
+      `The DNS record was left unchanged: ${withFullStop(why)}`,
+      `${here} will copy the parameter from ${otherRegion} once it can read it. This page repeats hourly.`,
       advice`To see both Regions, run: ${gdfCommand('status', name)}`,
     ],
   };

@@ -1,34 +1,34 @@
-import type { HeldShard } from '../../contract/lineage.ts';
+import type { ShardContents } from '../../contract/lineage.ts';
 
 /**
  * Lists the shards that came back empty between two checks. A cache without a standby has no heartbeat, so a restarted
  * node is recognised by a new replication stream and far fewer keys. A failover within the Region changes only the
  * stream.
  */
-export const emptiedShards = (before: readonly HeldShard[], now: readonly HeldShard[]): readonly string[] => {
+export const emptiedShards = (before: readonly ShardContents[], now: readonly ShardContents[]): readonly string[] => {
   const ended = before.filter(({ stream }) => !now.some((each) => each.stream === stream));
-  const begun = now.filter(({ stream }) => !before.some((each) => each.stream === stream));
-  if (namesOf(before) === namesOf(now))
-    return begun
-      .filter(({ shard, keys }) => ended.some((then) => then.shard === shard && keys < then.keys / 2))
+  const started = now.filter(({ stream }) => !before.some((each) => each.stream === stream));
+  if (joinShardNames(before) === joinShardNames(now))
+    return started
+      .filter(({ shard, keys }) => ended.some((previous) => previous.shard === shard && keys < previous.keys / 2))
       .map(({ shard }) => shard);
   // Resharding renames shards and moves keys between them, so only the totals are comparable.
-  const isLost = ended.length > 0 && keysOf(before) - keysOf(now) > keysOf(ended) / 2;
-  return isLost ? begun.map(({ shard }) => shard) : [];
+  const isLost = ended.length > 0 && sumKeys(before) - sumKeys(now) > sumKeys(ended) / 2;
+  return isLost ? started.map(({ shard }) => shard) : [];
 };
 
 /** A small cache can lose half its keys in normal use. */
 const minFlushedKeys = 100;
 
 /** Whether the cache lost most of its keys between two checks while every node kept its replication stream. */
-export const wasFlushed = (before: readonly HeldShard[], now: readonly HeldShard[]): boolean =>
+export const wasFlushed = (before: readonly ShardContents[], now: readonly ShardContents[]): boolean =>
   before.every(({ stream }) => now.some((each) => each.stream === stream)) &&
-  keysOf(before) - keysOf(now) > Math.max(keysOf(now), minFlushedKeys);
+  sumKeys(before) - sumKeys(now) > Math.max(sumKeys(now), minFlushedKeys);
 
-const namesOf = (shards: readonly HeldShard[]): string =>
+const joinShardNames = (shards: readonly ShardContents[]): string =>
   shards
     .map(({ shard }) => shard)
     .sort()
     .join();
 
-const keysOf = (shards: readonly HeldShard[]): number => shards.reduce((sum, { keys }) => sum + keys, 0);
+const sumKeys = (shards: readonly ShardContents[]): number => shards.reduce((sum, { keys }) => sum + keys, 0);

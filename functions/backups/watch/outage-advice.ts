@@ -1,26 +1,32 @@
 import { type Advice, advice } from '../../contract/advice.ts';
-import { spareIn } from '../../contract/backup-clusters.ts';
-import { traitsOf } from '../../contract/kinds.ts';
+import { getSpareId } from '../../contract/backup-clusters.ts';
+import { getKindTraits } from '../../contract/kinds.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreFinding } from '../../contract/restore-checks.ts';
-import { namesPath } from '../../paging/lead/reach.ts';
+import { declaresPath } from '../../paging/lead/reach.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { storedAdvice } from '../../shared/stored-advice.ts';
+import {
+  blockingClusterLine,
+  describeCacheStep,
+  outageCondition,
+  type StepFacts,
+  stayLine,
+} from '../advice/messages.ts';
 import type { CacheStep } from '../advice/next-step.ts';
-import { dryRunRequest, existingRequest, mayStop, restoreRequest, restoreRequests } from '../advice/requests.ts';
-import { ifItLasts, inTheWayLine, type StepFacts, stayLine, wordsOfStep } from '../advice/words.ts';
-import { describe } from '../checks/findings.ts';
-import { refugeOf, settingsToAdd } from '../checks/refuge.ts';
+import { dryRunRequest, existingRequest, mayStopCaveat, restoreRequest, restoreRequests } from '../advice/requests.ts';
+import { formatRestoreFinding } from '../checks/findings.ts';
+import { getRecoveryRegion, settingsToAdd } from '../checks/recovery-region.ts';
 import { idIfNeeded } from '../clusters.ts';
-import { deletionOf, deletionWithSnapshot } from '../deletion.ts';
+import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
 import { isEmpty, keysLine } from '../restore/compare-clusters.ts';
-import { askedFor } from '../restore/empty.ts';
-import type { CacheOutageSeen } from './outage-seen.ts';
+import { getResumeOptions } from '../restore/empty.ts';
+import type { ObservedCacheOutage } from './observed-outage.ts';
 
-interface Advised extends Omit<CacheOutageSeen, 'refuge'> {
+interface AdviceInput extends Omit<ObservedCacheOutage, 'refuge'> {
   /** The active cluster's Region. */
   readonly published: Region;
   readonly obstacles: readonly RestoreFinding[];
@@ -33,12 +39,15 @@ interface Advised extends Omit<CacheOutageSeen, 'refuge'> {
 type Guidance = Pick<Page, 'todo' | 'move' | 'facts' | 'requests' | 'commands'>;
 
 /** Returns an outage page's advice for a step. */
-export const guidanceFor = (step: CacheStep, seen: Advised): Guidance => {
-  const way = adviceFor[step](seen);
-  return withOtherRegion({ ...way, todo: way.todo ?? wordsOfStep(step, factsOf(seen)) }, { ...seen, step });
+export const getStepGuidance = (step: CacheStep, seen: AdviceInput): Guidance => {
+  const guidance = adviceByStep[step](seen);
+  return withOtherRegion(
+    { ...guidance, todo: guidance.todo ?? describeCacheStep(step, toStepFacts(seen)) },
+    { ...seen, step },
+  );
 };
 
-const factsOf = ({ cache, here, inUse, refuge, id, availability, stopped }: Advised): StepFacts => ({
+const toStepFacts = ({ cache, here, inUse, refuge, id, availability, stopped }: AdviceInput): StepFacts => ({
   cache,
   inUse,
   target: { region: refuge, id },
@@ -47,10 +56,10 @@ const factsOf = ({ cache, here, inUse, refuge, id, availability, stopped }: Advi
   isUnseen: inUse.region !== here,
 });
 
-const notByItself =
+const noAutomaticRestore =
   'The cache is not restored automatically, because a restore loses all writes since the last backup.';
 
-const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
+const adviceByStep: Readonly<Record<CacheStep, (seen: AdviceInput) => Guidance>> = {
   EndRefusal: (seen) => ({ facts: toLargerNodes(seen) }),
   AwaitRun: () => ({ facts: [] }),
   AwaitCluster: () => ({ facts: [] }),
@@ -72,7 +81,7 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
     facts: [advice`To check whether you can reach ${refuge} and what it contains, run: ${gdfCommand('status', name)}`],
   }),
   ResumeRestore: ({ name, refuge, id, stopped, unused }) => {
-    const { region, asked } = stopped ?? { region: refuge, asked: askedFor(unused) };
+    const { region, asked } = stopped ?? { region: refuge, asked: getResumeOptions(unused) };
     return {
       facts: [
         stopped
@@ -84,17 +93,17 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
       ],
     };
   },
-  CompareClusters: (seen) => besideCluster(seen),
+  CompareClusters: (seen) => adviseOnExistingCluster(seen),
   ConfigureRestore: ({ name, cache, refuge }) => ({
     facts: [`To restore the cache in ${refuge}, ${settingsToAdd(name, cache)}`],
   }),
   ClearRefuge: (seen) => ({
-    facts: [notByItself, inTheWayLine(seen.id, seen.unused?.status)],
+    facts: [noAutomaticRestore, blockingClusterLine(seen.id, seen.unused?.status)],
     requests: [restoreAfterDeletion(seen)],
-    commands: deletionOfFailed(seen),
+    commands: failedClusterCommands(seen),
   }),
   CorrectFindings: ({ name, refuge, obstacles }) => ({
-    facts: [...obstacles.map(describe).map(storedAdvice), notByItself],
+    facts: [...obstacles.map(formatRestoreFinding).map(storedAdvice), noAutomaticRestore],
     requests: restoreRequests(name, refuge).map((each) => ({
       ...each,
       why: `${each.why}, once that is fixed`,
@@ -102,14 +111,14 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
     })),
   }),
   Restore: ({ name, refuge }) => ({
-    facts: [notByItself],
+    facts: [noAutomaticRestore],
     requests: restoreRequests(name, refuge),
   }),
 };
 
 /** Without a spare, the same command would move the cache to the other Region. */
-const toLargerNodes = ({ name, cache, published, availability }: Advised): readonly Advice[] =>
-  availability.refusal === 'OOM' && traitsOf(cache).hasNodes && spareIn(cache, published)
+const toLargerNodes = ({ name, cache, published, availability }: AdviceInput): readonly Advice[] =>
+  availability.refusal === 'OOM' && getKindTraits(cache).hasNodes && getSpareId(cache, published)
     ? [
         advice`To move it to larger nodes with its data, add --node-type to: ${gdfCommand('restore', name, { fresh: true })}`,
       ]
@@ -123,61 +132,61 @@ const restoringSteps: readonly CacheStep[] = ['CompareClusters', 'ClearRefuge', 
  * also suggests the Region that a restore does not use by default.
  */
 const withOtherRegion = (
-  way: Guidance & { readonly todo: Advice },
-  seen: Advised & { readonly step: CacheStep },
+  guidance: Guidance & { readonly todo: Advice },
+  seen: AdviceInput & { readonly step: CacheStep },
 ): Guidance => {
-  const { name, cache, here, inUse, published, refuge, isFreeAbroad, step } = seen;
-  const abroad = refugeOf(cache, published);
+  const { name, cache, here, inUse, published, refuge, hasFreeIdInOtherRegion, step } = seen;
+  const recoveryRegion = getRecoveryRegion(cache, published);
   const offers: PageRequest[] = [];
-  if (restoringSteps.includes(step) && refuge === published && isFreeAbroad && cache.restore[abroad])
+  if (restoringSteps.includes(step) && refuge === published && hasFreeIdInOtherRegion && cache.restore[recoveryRegion])
     offers.push({
-      ...restoreRequest(name, abroad, `To restore it in ${abroad}, if that is not possible`),
+      ...restoreRequest(name, recoveryRegion, `To restore it in ${recoveryRegion}, if that is not possible`),
       condition: 'if',
     });
-  const isOffered = [...(way.requests ?? []), ...offers].some(({ region }) => region === abroad);
-  const origin = seen.availability.isRegionSilent ? 'silent' : undefined;
-  const move = { stage: 'offered', from: published, to: abroad, origin } as const;
-  const isStranding = isOffered && !namesPath(cache, move) && refuge === abroad && published === here;
+  const isOffered = [...(guidance.requests ?? []), ...offers].some(({ region }) => region === recoveryRegion);
+  const origin = seen.availability.isRegionUnresponsive ? 'silent' : undefined;
+  const move = { stage: 'offered', from: published, to: recoveryRegion, origin } as const;
+  const isStranding = isOffered && !declaresPath(cache, move) && refuge === recoveryRegion && published === here;
   const mayStay = isStranding && cache.restore[here] !== undefined;
   const setting = isStranding && !mayStay ? [`To restore it in ${here} instead, ${settingsToAdd(name, cache)}`] : [];
   if (mayStay)
     offers.push(
       dryRunRequest(name, here, `To check a restore in ${here} instead, which requires deleting ${inUse.id}`),
     );
-  const requests = [...(way.requests ?? []), ...offers];
+  const requests = [...(guidance.requests ?? []), ...offers];
   return {
-    ...way,
-    todo: mayStay ? advice`${way.todo} ${stayLine(move)}` : way.todo,
+    ...guidance,
+    todo: mayStay ? advice`${guidance.todo} ${stayLine(move)}` : guidance.todo,
     move: isOffered ? move : undefined,
-    facts: [...setting, ...way.facts],
+    facts: [...setting, ...guidance.facts],
     ...(requests.length > 0 && { requests }),
   };
 };
 
 /** A cluster that a restore failed to create never had any data. */
-const deletionOfFailed = ({ refuge: region, id, unused }: Advised): readonly PageCommand[] =>
+const failedClusterCommands = ({ refuge: region, id, unused }: AdviceInput): readonly PageCommand[] =>
   unused?.backup !== undefined && unused.status.endsWith('failed')
-    ? [{ why: `To delete ${id}`, command: deletionOf({ region, id, kind: unused.kind }) }]
+    ? [{ why: `To delete ${id}`, command: buildDeleteCommand({ region, id, kind: unused.kind }) }]
     : [];
 
-const restoreAfterDeletion = ({ name, refuge, id }: Advised): PageRequest => ({
+const restoreAfterDeletion = ({ name, refuge, id }: AdviceInput): PageRequest => ({
   ...restoreRequest(name, refuge, `To restore the latest backup, once ${id} is deleted`),
   purpose: 'ReplaceCluster',
   condition: 'once',
 });
 
-const checkFirst = ({ name, published }: Advised): Advice =>
+const checkFirst = ({ name, published }: AdviceInput): Advice =>
   advice`If the cache in ${published} still responds, even with an error such as OOM, it has newer data that moving the clients would leave behind. To check, run: ${gdfCommand('status', name)}`;
 
 /**
  * The advice for a restore target that is occupied by a cluster from an earlier restore, or by the cluster that clients
  * left. That cluster blocks a new restore.
  */
-const besideCluster = (seen: Advised): Guidance => {
+const adviseOnExistingCluster = (seen: AdviceInput): Guidance => {
   const { name, cache, published, refuge, id, held, unused, now } = seen;
-  const moveThere = (why: string): PageRequest => existingRequest(seen, { region: refuge, id }, why);
-  const count = moveThere('To see how many keys it has');
-  const counting = { ...count, input: { ...count.input, dryRun: true } };
+  const cutoverRequest = (why: string): PageRequest => existingRequest(seen, { region: refuge, id }, why);
+  const count = cutoverRequest('To see how many keys it has');
+  const countRequest = { ...count, input: { ...count.input, dryRun: true } };
   const clusterId = idIfNeeded(cache, { region: refuge, id });
   const compare = gdfCommand('restore', name, { region: refuge, existing: true, clusterId, dryRun: true });
   const canRestore = cache.restore[refuge] !== undefined;
@@ -186,7 +195,7 @@ const besideCluster = (seen: Advised): Guidance => {
     return {
       facts: ['A restore cannot start while it exists.'],
       requests: [
-        counting,
+        countRequest,
         ...(canRestore
           ? [
               {
@@ -202,15 +211,15 @@ const besideCluster = (seen: Advised): Guidance => {
       ],
     };
   const cluster = { region: refuge, id, kind: unused?.kind };
-  const deletion = isEmpty(held) ? deletionOf(cluster) : deletionWithSnapshot(cluster, now);
+  const deletion = isEmpty(held) ? buildDeleteCommand(cluster) : buildDeleteWithSnapshot(cluster, now);
   // Only a run can check whether the cache is proven.
-  const mayDelete = canRestore && (!traitsOf(cache).needsProof || unused?.backup !== undefined);
-  const rehearsal = {
+  const mayDelete = canRestore && (!getKindTraits(cache).needsProof || unused?.backup !== undefined);
+  const restoreDryRun = {
     ...dryRunRequest(name, refuge, 'Otherwise, to see what a restore would require'),
     condition: 'if' as const,
   };
   const target = held.refusal === undefined ? id : `${id} once it accepts writes`;
-  const ways = [
+  const options = [
     ...(isEmpty(held) ? [] : [`move the clients to ${target}`]),
     ...(mayDelete ? [`delete ${id} and restore the cache`] : []),
   ];
@@ -218,27 +227,31 @@ const besideCluster = (seen: Advised): Guidance => {
   const isUnseen = published !== seen.here;
   const ifUsable = isEmpty(held) ? 'an empty cache is better than none' : 'its data is intact and recent enough';
   const ifGone = isUnseen ? `, and the cache in ${published} is not responding` : '';
-  const accepting = moveThere(
+  const acceptRequest = cutoverRequest(
     `To move them anyway after that run has stopped, if you accept the risk that it reports${ifGone}`,
   );
   return {
     todo:
-      ways.length > 0 ? `${ifItLasts(factsOf(seen))}, ${ways.join(', or ')}.` : `Repair the cluster in ${published}.`,
+      options.length > 0
+        ? `${outageCondition(toStepFacts(seen))}, ${options.join(', or ')}.`
+        : `Repair the cluster in ${published}.`,
     facts: [
       ...(isUnseen ? [checkFirst(seen)] : []),
       keysLine(held),
       advice`Its data may be stale, or may be the data that a rollback discarded. To find out, run: ${compare}`,
-      canRestore ? notByItself : `To restore the latest backup, ${settingsToAdd(name, cache)}. Then delete ${id}.`,
+      canRestore
+        ? noAutomaticRestore
+        : `To restore the latest backup, ${settingsToAdd(name, cache)}. Then delete ${id}.`,
     ],
     requests: [
       {
-        ...moveThere(`To move clients to ${target}, if ${ifUsable}${ifGone} ${mayStop}`),
+        ...cutoverRequest(`To move clients to ${target}, if ${ifUsable}${ifGone} ${mayStopCaveat}`),
         ...(held.refusal === undefined
           ? { purpose: isUnseen ? 'LeaveWrites' : 'EndOutage', condition: 'if' }
           : { condition: 'once' }),
       },
-      { ...accepting, input: { ...accepting.input, accept: true }, condition: 'once' },
-      ...(canRestore ? [mayDelete ? restoreAfterDeletion(seen) : rehearsal] : []),
+      { ...acceptRequest, input: { ...acceptRequest.input, accept: true }, condition: 'once' },
+      ...(canRestore ? [mayDelete ? restoreAfterDeletion(seen) : restoreDryRun] : []),
     ],
     commands: mayDelete ? [{ why: `If you do not need any data in ${id}, delete it`, command: deletion }] : [],
   };

@@ -1,33 +1,33 @@
-import { type Advice, advice, stating } from '../../contract/advice.ts';
+import { type Advice, advice, withStatement } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
-import { durationOf } from '../../shared/time.ts';
-import { firstIn } from '../../state/named-cluster.ts';
-import { conditionOf } from '../advice/condition.ts';
+import { formatDuration } from '../../shared/time.ts';
+import { getFirstCluster } from '../../state/named-cluster.ts';
+import { getClusterCondition } from '../advice/condition.ts';
 import { boundText } from '../advice/expiry.ts';
+import { partitionLine, replacedLine, runLine } from '../advice/messages.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { isDeleted, isWorthResuming, nextCacheStep } from '../advice/next-step.ts';
-import { cutLinkLine, replacedLine, runLine } from '../advice/words.ts';
 import { isUsable } from '../catalog.ts';
-import { refugeOf } from '../checks/refuge.ts';
-import { idIfNeeded, placeOf } from '../clusters.ts';
-import { boundAt } from '../contents.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { formatClusterLocation, idIfNeeded } from '../clusters.ts';
+import { getRemainingKeysBound } from '../contents.ts';
 import type { CacheAvailability } from './observation.ts';
-import { guidanceFor } from './outage-advice.ts';
-import type { CacheOutageSeen, WaysOut } from './outage-seen.ts';
-import { inDoubt } from './plan-problems.ts';
+import type { ObservedCacheOutage, RecoveryOptions } from './observed-outage.ts';
+import { getStepGuidance } from './outage-advice.ts';
+import { markUnconfirmed } from './plan-problems.ts';
 
 /** The page for a cache without a standby that does not accept writes. */
-export const cacheDownPage = (seen: CacheOutageSeen): Page => {
+export const cacheDownPage = (seen: ObservedCacheOutage): Page => {
   const { name, here, availability, outage } = seen;
   const { region: published } = seen.inUse;
-  const { region: refuge, id } = refugeIn(seen);
+  const { region: refuge, id } = getRestoreTarget(seen);
   const { detail } = availability;
-  const isOwn = published === here;
-  const step = stepOf(seen);
-  const way = guidanceFor(step, { ...seen, obstacles: seen.obstacles ?? [], published, refuge, id });
+  const isLocal = published === here;
+  const step = getCacheOutageStep(seen);
+  const guidance = getStepGuidance(step, { ...seen, obstacles: seen.obstacles ?? [], published, refuge, id });
   return {
     kind: 'began',
     datastore: name,
@@ -35,16 +35,16 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
     outage,
     about: ['Restore a cache'],
     // Another Region can detect only that ElastiCache is not responding. The caches may still be serving clients.
-    clients: isOwn ? { state: 'unserved', detail } : { state: 'unknown', isLikelyDown: true, detail },
+    clients: isLocal ? { state: 'unserved', detail } : { state: 'unknown', isLikelyDown: true, detail },
     refusal: availability.refusal,
-    ...way,
+    ...guidance,
     facts: [
       ...runLines(seen),
       ...(isDeleted(seen.used) && !seen.run ? [replacedLine(seen, seen.inUse)] : []),
       ...(withoutNewRestore.includes(step) ? [] : [backupLine(seen)]),
       ...shardLines(availability),
-      ...(isOwn ? [] : [stating('MayBeCutLink', cutLinkLine(here, published))]),
-      ...way.facts,
+      ...(isLocal ? [] : [withStatement('MayBeCutLink', partitionLine(here, published))]),
+      ...guidance.facts,
     ],
     execution: (seen.run ?? seen.stopped)?.arn,
   };
@@ -53,33 +53,33 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
 /** In these steps, a restore either would not help or already has its backup, which may not be the latest. */
 const withoutNewRestore: readonly CacheStep[] = ['EndRefusal', 'AwaitRun', 'AwaitCluster', 'ResumeRestore'];
 
-const backupLine = ({ name, here, backup, now }: CacheOutageSeen): Advice => {
+const backupLine = ({ name, here, backup, now }: ObservedCacheOutage): Advice => {
   const list = gdfCommand('backups', name);
   if (backup?.outcome !== 'answered') return advice`To see how old the last backup is, run: ${list}`;
   if (!backup.value) return advice`There is no good backup in ${here}. To list all backups, run: ${list}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
-  const bound = boundAt(backup.value, ageMs);
+  const bound = getRemainingKeysBound(backup.value, ageMs);
   const left = bound ? ` A restore would recover ${boundText(bound)}.` : '';
-  return `The last good backup is ${durationOf(ageMs)} old.${left} To start without data instead, add --empty.`;
+  return `The last good backup is ${formatDuration(ageMs)} old.${left} To start without data instead, add --empty.`;
 };
 
-const refugeIn = ({ cache, inUse, refuge }: CacheOutageSeen): Cluster =>
-  refuge ?? firstIn(cache, refugeOf(cache, inUse.region));
+const getRestoreTarget = ({ cache, inUse, refuge }: ObservedCacheOutage): Cluster =>
+  refuge ?? getFirstCluster(cache, getRecoveryRegion(cache, inUse.region));
 
-const runLines = ({ run }: WaysOut): readonly string[] => (run ? [runLine(run)] : []);
+const runLines = ({ run }: RecoveryOptions): readonly string[] => (run ? [runLine(run)] : []);
 
 const shardLines = (availability: CacheAvailability): readonly string[] =>
-  availability.hasLivingShard && conditionOf(availability) === 'dead'
+  availability.hasLivingShard && getClusterCondition(availability) === 'dead'
     ? [
         'Other shards are still responding. Moving clients to another cluster also loses the recent writes to those shards.',
       ]
     : [];
 
-export const stepOf = (seen: CacheOutageSeen): CacheStep => {
-  const { cache, inUse, availability, run, unused, isRefugeSilent, obstacles = [] } = seen;
-  const refuge = refugeIn(seen).region;
+export const getCacheOutageStep = (seen: ObservedCacheOutage): CacheStep => {
+  const { cache, inUse, availability, run, unused, isTargetUnreachable, obstacles = [] } = seen;
+  const refuge = getRestoreTarget(seen).region;
   return nextCacheStep({
-    condition: conditionOf(availability),
+    condition: getClusterCondition(availability),
     isRestoring: run !== undefined,
     isStopped: isWorthResuming(seen.stopped, {
       published: inUse.region,
@@ -87,16 +87,17 @@ export const stepOf = (seen: CacheOutageSeen): CacheStep => {
     }),
     used: seen.used,
     isReplaceable: cache.restore[inUse.region] !== undefined,
-    refuge: isRefugeSilent
+    refuge: isTargetUnreachable
       ? undefined
       : { status: unused?.status, isConfigured: cache.restore[refuge] !== undefined, isHindered: obstacles.length > 0 },
   });
 };
 
-export const cacheUpPage = (seen: CacheOutageSeen): Page => {
+export const cacheUpPage = (seen: ObservedCacheOutage): Page => {
   const { name, cache, here, inUse, outage, unused, run } = seen;
-  const refuge = refugeIn(seen);
-  const placeOfCluster = (cluster: Cluster): string => placeOf({ ...cluster, id: idIfNeeded(cache, cluster) });
+  const refuge = getRestoreTarget(seen);
+  const formatLocation = (cluster: Cluster): string =>
+    formatClusterLocation({ ...cluster, id: idIfNeeded(cache, cluster) });
   return {
     kind: 'over',
     datastore: name,
@@ -106,7 +107,7 @@ export const cacheUpPage = (seen: CacheOutageSeen): Page => {
     ...verdictAfterOutage(seen),
     move: { stage: 'past', to: inUse.region },
     facts: [
-      `The parameter points to ${placeOfCluster(inUse)}.`,
+      `The parameter points to ${formatLocation(inUse)}.`,
       'Any key loss is reported in a separate DATA LOST page.',
       ...(unused ? [`${refuge.id} in ${refuge.region} is ${unused.status}, and clients do not use it.`] : []),
       ...runLines(seen),
@@ -117,20 +118,20 @@ export const cacheUpPage = (seen: CacheOutageSeen): Page => {
   };
 };
 
-const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo'> => {
-  const { name, cache, here, availability, hasDoubt, unused, run } = seen;
-  const { detail, dns, isLoginRefused } = availability;
-  if (isLoginRefused)
+const verdictAfterOutage = (seen: ObservedCacheOutage): Pick<Page, 'clients' | 'todo'> => {
+  const { name, cache, here, availability, hasUnconfirmed, unused, run } = seen;
+  const { detail, dns, isAuthRejected } = availability;
+  if (isAuthRejected)
     return {
       clients: { state: 'unknown', detail: `the cache is responding again but rejects the health checks: ${detail}` },
       todo: `Check in your application that clients can write. Then fix the credentials or permissions that the functions use in ${here}.`,
     };
-  if (hasDoubt)
+  if (hasUnconfirmed)
     return {
-      clients: inDoubt(availability),
+      clients: markUnconfirmed(availability),
       todo: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
     };
-  const refuge = refugeIn(seen).region;
+  const refuge = getRestoreTarget(seen).region;
   const isBlocked = !run && (isUsable(unused?.status) || !cache.restore[refuge]);
   return {
     clients: { state: 'served', detail, writer: availability.writer, dns },

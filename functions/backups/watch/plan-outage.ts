@@ -1,11 +1,11 @@
 import type { RestoreExecution } from '../../backup-ports.ts';
 import type { Outage } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
-import type { InUse } from '../../contract/restore.ts';
-import { followOutage, pagesSinceEnd, wasEndPaged } from '../../paging/outage-log.ts';
+import type { ClusterInUse } from '../../contract/restore.ts';
+import { pagesSinceEnd, trackOutage, wasEndPaged } from '../../paging/outage-log.ts';
 import { isPageDue } from '../../paging/repeat.ts';
-import { ageOf, minuteMs } from '../../shared/time.ts';
-import { inUseOf } from '../advice/condition.ts';
+import { minuteMs, timestampAgeMs } from '../../shared/time.ts';
+import { toInUse } from '../advice/condition.ts';
 import type { CacheAvailability } from './observation.ts';
 
 /** A cluster that recovers automatically does so within this time, so no page is sent earlier. */
@@ -26,7 +26,7 @@ interface OutageCheck {
 export interface OutagePlan {
   /** The outage record after this check. */
   readonly to: Outage | undefined;
-  readonly page?: { readonly topic: 'began' | 'over'; readonly since?: number; readonly wakesAgain?: boolean };
+  readonly page?: { readonly topic: 'began' | 'over'; readonly since?: number; readonly opensNewIncident?: boolean };
 }
 
 /** Plans a page every hour while clients cannot write, and one page when they can write again. */
@@ -34,38 +34,41 @@ export const planOutage = (
   from: Outage | undefined,
   { here, published, availability, stopped, now, beganAt = now }: OutageCheck,
 ): OutagePlan => {
-  const { state, isLoginRefused, isRegionSilent } = availability;
+  const { state, isAuthRejected, isRegionUnresponsive } = availability;
   // A cluster that rejects the orchestrator's credentials is responding again. Leaving the outage open would hide the
   // next one.
-  const isServed = state === 'served' || isLoginRefused;
+  const isServed = state === 'served' || isAuthRejected;
   // The clients' Region pages about itself. Another Region pages only if that Region cannot.
-  const isDown = published === here ? state === 'unserved' : isRegionSilent;
+  const isDown = published === here ? state === 'unserved' : isRegionUnresponsive;
   if (!isServed && !isDown) return { to: from };
   // A restore ended the outage during this pass, so the pass checked the cluster that clients have left.
-  if (isDown && from?.servedSince && ageOf(from.servedSince, now) < now - beganAt) return { to: from };
-  const to = followOutage(isServed ? from : withoutMove(from, now), { isServed, since: now, now });
+  if (isDown && from?.servedSince && timestampAgeMs(from.servedSince, now) < now - beganAt) return { to: from };
+  const to = trackOutage(isServed ? from : withoutMove(from, now), { isServed, since: now, now });
   if (!to) return { to };
   if (isServed) return wasEndPaged(to) ? { to } : { to, page: { topic: 'over' } };
-  return planDown(withCause(to, { refusal: inUseOf(published, availability).refusal, now }), { stopped, now });
+  return planDown(withCause(to, { refusal: toInUse(published, availability).refusal, now }), { stopped, now });
 };
 
 /** Whether a page was due but none is recorded. A pass may have crashed after sending it. */
-export const mayBePaged = (outage: Outage, now: number): boolean =>
+export const mayHaveBeenPaged = (outage: Outage, now: number): boolean =>
   outage.downSince !== undefined &&
-  ageOf(outage.downSince, now) >= unavailableForMs &&
+  timestampAgeMs(outage.downSince, now) >= unavailableForMs &&
   pagesSinceEnd(outage).length === 0;
 
 /**
  * A record that only marks a cutover is not an outage. A failure soon after it is therefore not a relapse, and gets its
  * own start time.
  */
-const withoutMove = (noted: Outage | undefined, now: number): Outage | undefined =>
-  noted?.told[0]?.topic === 'follows' && noted.told.length === 1
-    ? { since: new Date(now).toISOString(), told: [], revision: noted.revision }
-    : noted;
+const withoutMove = (recorded: Outage | undefined, now: number): Outage | undefined =>
+  recorded?.told[0]?.topic === 'follows' && recorded.told.length === 1
+    ? { since: new Date(now).toISOString(), told: [], revision: recorded.revision }
+    : recorded;
 
 /** gdf does not send a test write, so it needs the error code from the journal. */
-const withCause = (outage: Outage, { refusal, now }: Pick<InUse, 'refusal'> & { readonly now: number }): Outage =>
+const withCause = (
+  outage: Outage,
+  { refusal, now }: Pick<ClusterInUse, 'refusal'> & { readonly now: number },
+): Outage =>
   outage.cause?.refusal === refusal
     ? outage
     : {
@@ -81,10 +84,10 @@ const planDown = (to: Outage, { stopped, now }: Pick<OutageCheck, 'stopped' | 'n
   // The on-call engineer believes that the cache still has its data, or is waiting for a restore. A stopped execution
   // does not send its own page.
   const changes = cause?.refusal === undefined ? [cause?.since, stopped?.stoppedAt] : [];
-  const news = changes.filter((time) => time !== undefined).filter((time) => told.every(({ at }) => at < time));
-  const wakesAgain = news.some((time) => now - Date.parse(time) >= unavailableForMs);
+  const unreported = changes.filter((time) => time !== undefined).filter((time) => told.every(({ at }) => at < time));
+  const opensNewIncident = unreported.some((time) => now - Date.parse(time) >= unavailableForMs);
   // The hourly page would report the change before it has persisted, and without opening a new incident.
-  const awaitsNews = news.length > 0 && pagesSinceEnd(to).some(({ topic }) => topic === 'began');
-  const isDue = now - since >= unavailableForMs && (wakesAgain || (!awaitsNews && isPageDue(to, 'began', now)));
-  return isDue ? { to, page: { topic: 'began', since, wakesAgain } } : { to };
+  const awaitsUpdate = unreported.length > 0 && pagesSinceEnd(to).some(({ topic }) => topic === 'began');
+  const isDue = now - since >= unavailableForMs && (opensNewIncident || (!awaitsUpdate && isPageDue(to, 'began', now)));
+  return isDue ? { to, page: { topic: 'began', since, opensNewIncident } } : { to };
 };

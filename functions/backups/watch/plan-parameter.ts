@@ -1,16 +1,16 @@
-import { type Cluster, spareIn } from '../../contract/backup-clusters.ts';
+import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
 import { samePublished } from '../../state/published-parameter.ts';
 import { isUsable } from '../catalog.ts';
-import { isSame } from '../clusters.ts';
-import { parameterHere } from '../parameter/own-parameter.ts';
-import type { Doubted, Judged } from '../parameter/trust.ts';
-import { believedOf, isAbsent, isContradicted, isOriginal } from '../parameter/trust.ts';
-import type { Unconfirmed } from './cache-pages.ts';
+import { isSameCluster } from '../clusters.ts';
+import { buildLocalParameter } from '../parameter/local-parameter.ts';
+import type { EvaluatedParameter, SuspectParameter } from '../parameter/trust.ts';
+import { findTrustedParameter, isAbsent, isContradicted, isOriginal } from '../parameter/trust.ts';
+import type { UnconfirmedParameter } from './cache-pages.ts';
 import type { CacheObservation } from './observation.ts';
 
 /** The plan for this Region's parameter in one pass. */
@@ -32,7 +32,7 @@ export interface ParameterPlan {
    */
   readonly arrivedFrom?: Cluster;
   /** A parameter that is neither confirmed nor repaired. */
-  readonly unconfirmed?: Pick<Unconfirmed, 'doubted' | 'believed'>;
+  readonly unconfirmed?: Pick<UnconfirmedParameter, 'doubted' | 'believed'>;
   /** The reason that this Region, which has lost its parameter, does not publish its own cluster. */
   readonly unpublished?: string;
 }
@@ -42,12 +42,12 @@ export const planParameter = (seen: CacheObservation): ParameterPlan => {
   const { here, cache, stored, lost, noted, judged, traced } = seen;
   const { member: cluster, isGuess } = seen.own;
   if (traced?.doubt !== undefined) return { unpublished: traced.doubt };
-  if (isGuess && judged.length === 0) return { unpublished: `they may be using ${spareIn(cache, here)}` };
+  if (isGuess && judged.length === 0) return { unpublished: `they may be using ${getSpareId(cache, here)}` };
   const own = valueIfAnswered(stored.get(here));
   const confirmed = parameterToPublish(seen);
   const parameter = confirmed ?? lost ?? own;
-  const doubted = doubtedOf(judged, { here, confirmed });
-  const believed = believedOf(judged)?.parameter;
+  const doubted = findSuspectParameter(judged, { here, confirmed });
+  const believed = findTrustedParameter(judged)?.parameter;
   // The cutover page ends the outage, so it requires a responsive Region.
   const isLeft =
     (own ?? lost)?.primaryRegion === here &&
@@ -61,8 +61,8 @@ export const planParameter = (seen: CacheObservation): ParameterPlan => {
     ...(parameter && differs(own, parameter) && { write: { parameter, isLeft } }),
     // A record that cannot be read may have the higher epoch, so it is left unchanged.
     ...(confirmed && noted.outcome === 'answered' && differs(noted.value, confirmed) && { note: confirmed }),
-    ...(confirmed?.primaryRegion === here && arrivalOf(confirmed, seen)),
-    ...(doubted && { unconfirmed: { doubted, believed: believed && clusterNamedBy(cache, believed) } }),
+    ...(confirmed?.primaryRegion === here && detectArrival(confirmed, seen)),
+    ...(doubted && { unconfirmed: { doubted, believed: believed && getPublishedCluster(cache, believed) } }),
   };
 };
 
@@ -72,13 +72,13 @@ export const planParameter = (seen: CacheObservation): ParameterPlan => {
 export const claimsOwnCluster = (seen: CacheObservation): boolean =>
   (parameterToPublish(seen) ?? seen.lost)?.primaryRegion === seen.here;
 
-const arrivalOf = (
+const detectArrival = (
   confirmed: PublishedEndpoint,
   { cache, noted }: CacheObservation,
 ): Pick<ParameterPlan, 'arrivedFrom'> => {
   const last = valueIfAnswered(noted);
-  const from = last && clusterNamedBy(cache, last);
-  return from && !isSame(from, clusterNamedBy(cache, confirmed)) ? { arrivedFrom: from } : {};
+  const from = last && getPublishedCluster(cache, last);
+  return from && !isSameCluster(from, getPublishedCluster(cache, confirmed)) ? { arrivedFrom: from } : {};
 };
 
 const differs = (old: PublishedEndpoint | undefined, value: PublishedEndpoint): boolean =>
@@ -93,7 +93,7 @@ const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefin
   const { here, cache, judged, noted, traced, removedSpare, now } = seen;
   const { id, member: cluster, isGuess } = seen.own;
   const member = valueIfAnswered(cluster);
-  const believed = believedOf(judged);
+  const believed = findTrustedParameter(judged);
   const own = judged.find(({ region }) => region === here);
   const current = believed ?? own;
   // The other Region may have restored the cache, so a refuted value is overruled only if it is a copy or did not
@@ -105,14 +105,14 @@ const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefin
   const wasElsewhere = !believed && own !== undefined && (valueIfAnswered(noted)?.primaryRegion ?? here) !== here;
   // A gap in the journal or the configuration must not move clients either.
   const mayUseSpare = isGuess || removedSpare !== undefined;
-  const isOwn =
+  const isLocal =
     !isContested &&
     !wasElsewhere &&
     !mayUseSpare &&
     (current?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
   // A Global Datastore member is published as part of its datastore. Only its backups are handled here.
-  if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
-    return parameterHere(seen, { id, member, now, floor: traced?.epoch, believed: believed?.parameter });
+  if (isLocal && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
+    return buildLocalParameter(seen, { id, member, now, floor: traced?.epoch, believed: believed?.parameter });
   return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.parameter))
     ? believed.parameter
     : undefined;
@@ -122,18 +122,18 @@ const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefin
  * Returns a parameter that must be reported: a wrong one that remains in this Region, or a higher one that was not
  * copied.
  */
-const doubtedOf = (
-  judged: readonly Judged[],
+const findSuspectParameter = (
+  judged: readonly EvaluatedParameter[],
   { here, confirmed }: { readonly here: Region; readonly confirmed: PublishedEndpoint | undefined },
-): Doubted | undefined => {
+): SuspectParameter | undefined => {
   const own = judged.find(({ region }) => region === here);
   return judged
-    .filter((each): each is Doubted => each.verdict !== 'confirmed')
+    .filter((each): each is SuspectParameter => each.verdict !== 'confirmed')
     .find((each) => (each === own ? isContradicted(each) && !confirmed : isAbove(each, confirmed ?? own?.parameter)));
 };
 
-const mayHideMove = (replaced: PublishedEndpoint | undefined, current: Judged | undefined): boolean =>
+const mayHideMove = (replaced: PublishedEndpoint | undefined, current: EvaluatedParameter | undefined): boolean =>
   !replaced || !current || compareEpochs(replaced.epoch, current.parameter.epoch) > 0;
 
-const isAbove = ({ parameter }: Judged, other: PublishedEndpoint | undefined): boolean =>
+const isAbove = ({ parameter }: EvaluatedParameter, other: PublishedEndpoint | undefined): boolean =>
   other === undefined || compareEpochs(parameter.epoch, other.epoch) > 0;

@@ -1,8 +1,8 @@
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import { dnsClientsFollowing } from '../../publication/dns-clients.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
-import { targetOf } from '../../state/published-parameter.ts';
+import { dnsClientsAfterPass } from '../../publication/dns-clients.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getTargetHost } from '../../state/published-parameter.ts';
 import type { CacheAvailability, CacheObservation } from './observation.ts';
 import type { ParameterPlan } from './plan-parameter.ts';
 
@@ -38,13 +38,13 @@ export const planPass = ({ here, cache, parameter, confirmed, unconfirmed, avail
     return { outcome: parameter ? 'unconfirmed' : 'nothing to publish', isInUse: false, isServing: false };
   const { state } = availability;
   const isInUse = parameter.primaryRegion === here;
-  const isOwn = isInUse && !unconfirmed;
+  const isLocal = isInUse && !unconfirmed;
   return {
     outcome: state === 'unserved' ? 'not-served' : state,
-    checked: clusterNamedBy(cache, parameter),
-    ...(isOwn && confirmed && planRecord(confirmed, availability)),
+    checked: getPublishedCluster(cache, parameter),
+    ...(isLocal && confirmed && planRecord(confirmed, availability)),
     isInUse,
-    isServing: isOwn && state === 'served',
+    isServing: isLocal && state === 'served',
   };
 };
 
@@ -52,14 +52,14 @@ const planRecord = (
   parameter: PublishedEndpoint,
   { name: resolved, state }: CacheAvailability,
 ): Pick<PassPlan, 'record'> => {
-  if (!resolved || resolved.outcome === 'unknown' || resolved.cname === targetOf(parameter)) return {};
+  if (!resolved || resolved.outcome === 'unknown' || resolved.cname === getTargetHost(parameter)) return {};
   // The first deployment creates the DNS record, which does not need a page.
   const isFirst = resolved.cname === undefined && parameter.epoch.counter === 1;
   return { record: { name: resolved.name, parameter, from: resolved.cname, isNews: !isFirst && state === 'served' } };
 };
 
 /** The result of the DNS record update. `hasFollowed` means that it was paged. */
-export interface FollowedRecord {
+export interface DnsSyncResult {
   readonly hasFollowed?: true;
   readonly failure?: unknown;
   /** The evidence that the other Region has taken over the clients, although its parameter cannot be read. */
@@ -67,9 +67,9 @@ export interface FollowedRecord {
 }
 
 /** Adjusts the availability, because the name was resolved before the DNS record was changed. */
-export const afterRecord = (availability: CacheAvailability, { hasFollowed }: FollowedRecord): CacheAvailability => ({
+export const applyDnsSync = (availability: CacheAvailability, { hasFollowed }: DnsSyncResult): CacheAvailability => ({
   ...availability,
   dns:
     availability.dns &&
-    dnsClientsFollowing(availability.dns, { isRecordChanged: hasFollowed === true, flag: undefined }),
+    dnsClientsAfterPass(availability.dns, { isRecordChanged: hasFollowed === true, flag: undefined }),
 });

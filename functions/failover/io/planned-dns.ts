@@ -1,14 +1,14 @@
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
-import { type PlannedDns, type Refuge, whyClientsCannotFollow } from '../../publication/cannot-follow.ts';
+import { findDnsBlocker, type PlannedDns, type TakeoverRegionState } from '../../publication/dns-blockers.ts';
 import { checkTakeover } from '../../publication/io/canary.ts';
-import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
+import { findRecordChangeBlocker, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { normalizeHost } from '../../shared/host.ts';
 import { readWhileThrottled, whileThrottled } from '../../shared/while-throttled.ts';
-import { automationInForce, inForceOf } from '../../state/automation-switch.ts';
+import { getEffectiveAutomation, observedAutomation } from '../../state/automation-switch.ts';
 import type { Observation } from '../../state/observation.ts';
-import { hostsOf, publishedHosts } from '../../state/published-parameter.ts';
+import { endpointHosts, publishedHosts } from '../../state/published-parameter.ts';
 import { plannedParameter } from '../dry-run.ts';
 
 /**
@@ -18,51 +18,55 @@ import { plannedParameter } from '../dry-run.ts';
 export const plannedDns = (ports: Pick<Ports, 'records'>, observation: Observation): Promise<PlannedDns> =>
   attempt(async () => {
     const { datastore, memory } = observation;
-    const own = valueIfAnswered(observation.member);
-    if (datastore.dns === 'none' || !own) return { target: undefined, obstacle: undefined };
+    const localMember = valueIfAnswered(observation.member);
+    if (datastore.dns === 'none' || !localMember) return { target: undefined, obstacle: undefined };
     const known = [...publishedHosts(observation), ...(memory?.knownHosts ?? [])];
     const found = await readDnsRecord(ports, {
       datastore,
-      parameter: plannedParameter(observation, { member: own }),
+      parameter: plannedParameter(observation, { member: localMember }),
       known,
     });
     if (found?.change.kind === 'superseded') return { target: found.target, obstacle: found.change.detail };
-    return { target: found?.target, obstacle: found && (await obstacleTo(ports, { datastore }, found)) };
+    return { target: found?.target, obstacle: found && (await findRecordChangeBlocker(ports, { datastore }, found)) };
   });
 
-type RefugePorts = Pick<Ports, 'clock' | 'functions' | 'parameters'>;
+type TakeoverRegionPorts = Pick<Ports, 'clock' | 'functions' | 'parameters'>;
 
 /** Returns the reason why DNS clients could not follow a cutover to this Region. Changes nothing and never rejects. */
-export const readDnsObstacle = async (
-  ports: RefugePorts,
+export const readDnsBlocker = async (
+  ports: TakeoverRegionPorts,
   { observation, planned }: { readonly observation: Observation; readonly planned: Promise<PlannedDns> },
 ): Promise<string | undefined> => {
   const { here, datastore, member, touch } = observation;
   const { dns } = datastore;
-  const endpoint = hostsOf(valueIfAnswered(member) ?? {}).at(-1);
+  const endpoint = endpointHosts(valueIfAnswered(member) ?? {}).at(-1);
   if (dns === 'none' || endpoint === undefined) return undefined;
   const [record, refuge] = await Promise.all([
     planned,
-    dns.takeover && readRefuge(ports, observation, dns.takeover.region),
+    dns.takeover && readTakeoverRegion(ports, observation, dns.takeover.region),
   ]);
   const resolved = valueIfAnswered(touch)?.names ?? [];
-  return whyClientsCannotFollow({ here, dns, endpoint: normalizeHost(endpoint), resolved, record, refuge });
+  return findDnsBlocker({ here, dns, endpoint: normalizeHost(endpoint), resolved, record, refuge });
 };
 
 /**
  * The adapters never retry a call to another Region, because a failover must not wait for one. A planned cutover has
  * time, so it retries here.
  */
-const readRefuge = async (ports: RefugePorts, observation: Observation, refuge: Region): Promise<Refuge> => {
+const readTakeoverRegion = async (
+  ports: TakeoverRegionPorts,
+  observation: Observation,
+  refuge: Region,
+): Promise<TakeoverRegionState> => {
   const { clock, functions, parameters } = ports;
   const { here, name, datastore } = observation;
   if (refuge === here) {
     const value = await checkTakeover({ functions }, { observation });
-    return { inForce: inForceOf(observation), findings: { outcome: 'answered', value } };
+    return { inForce: observedAutomation(observation), findings: { outcome: 'answered', value } };
   }
   const [read, findings] = await Promise.all([
     readWhileThrottled({ clock }, () => parameters.readSwitch(refuge, name)),
-    attemptOrUnknown(() => whileThrottled({ clock }, () => functions.obstaclesIn(refuge, name))),
+    attemptOrUnknown(() => whileThrottled({ clock }, () => functions.listFailoverBlockers(refuge, name))),
   ]);
-  return { inForce: automationInForce(datastore.policy.automation, { read, now: clock.now() }), findings };
+  return { inForce: getEffectiveAutomation(datastore.policy.automation, { read, now: clock.now() }), findings };
 };

@@ -1,29 +1,29 @@
 import type { ApprovalRequest } from '../../contract/approval.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { withCode } from '../../contract/error-code.ts';
 import { ClaimLost, PlanChanged, PromotionThrottled } from '../../contract/errors.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Promotion } from '../../contract/execution.ts';
 import type { Fence } from '../../contract/fence.ts';
-import { fenceOf, type Intent, isPromotion, toNote } from '../../contract/journal.ts';
+import { fromStoredFence, type Intent, isPromotion, toStoredFence } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { expectedLoss } from '../../decision/data-loss.ts';
 import { isSeparating } from '../../decision/promoted.ts';
-import { nowIfFresh, overtakenBy, rivalsOf } from '../../decision/recheck.ts';
+import { checkOvertaken, listCompetingRegions, nowIfFresh } from '../../decision/recheck.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
-import { isRefusal, provesSafeToRepeat } from '../../shared/errors.ts';
-import { timeOf } from '../../shared/time.ts';
+import { isRejectedCall, provesSafeToRepeat } from '../../shared/errors.ts';
+import { formatTime } from '../../shared/time.ts';
 import { newClaim } from '../../state/claim.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
-import { epochOfRun } from '../../state/next-epoch.ts';
+import { chooseRunEpoch } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import { publishedHosts } from '../../state/published-parameter.ts';
 
-type Used = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'topology'>;
+type PromotionPorts = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'topology'>;
 
-interface Decided {
+interface PromotionDecision {
   readonly kind: 'promote' | 'switchover' | 'adopt';
   readonly owner: string;
   readonly observation: Observation;
@@ -39,17 +39,17 @@ interface Decided {
  * call ElastiCache. Throws `ClaimLost` or `PlanChanged` if this run may no longer promote, in which case no call was
  * sent.
  */
-export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent> => {
-  const { kind, owner, observation, evidence, approval, fence } = decided;
+export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDecision): Promise<Intent> => {
+  const { kind, owner, observation, evidence, approval, fence } = decision;
   const { here, name } = observation;
   const from = evidence.roles.primary ?? here;
-  if (!(await claimExclusively(ports, decided))) throw new ClaimLost(`another run took over ${name}`);
+  if (!(await claimExclusively(ports, decision))) throw new ClaimLost(`another run took over ${name}`);
   if (kind !== 'adopt') {
-    stopWhileSeparating(decided, ports.clock.now());
+    stopWhileSeparating(decision, ports.clock.now());
     await stopIfOvertaken(ports, { observation, from });
   }
   const { lossBoundMs } = evidence.target;
-  const epoch = epochOfRun(observation, evidence.override);
+  const epoch = chooseRunEpoch(observation, evidence.override);
   const intent: Intent = {
     kind,
     epoch,
@@ -60,7 +60,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
     calledAt: nowIfFresh(evidence, ports.clock.now()).toISOString(),
     ...(kind === 'promote' && lossBoundMs !== undefined && { lossBoundMs }),
     ...(kind === 'promote' && { loss: expectedLoss(evidence) }),
-    ...(fence && toNote(fence)),
+    ...(fence && toStoredFence(fence)),
     ...(kind === 'adopt' && observation.ahead),
   };
   if (!(await ports.journal.accept(name, intent, approval)))
@@ -77,7 +77,10 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
  * Another run may have taken the claim while this run was waiting for approval. If that run is only waiting, the
  * approved run takes the claim back. `accept` checks that no newer request has replaced the approved one.
  */
-const claimExclusively = ({ journal, clock }: Used, { observation, owner, approval }: Decided): Promise<boolean> => {
+const claimExclusively = (
+  { journal, clock }: PromotionPorts,
+  { observation, owner, approval }: PromotionDecision,
+): Promise<boolean> => {
   const { name, incident } = observation;
   const { claim: found } = incident;
   if (!approval || !found?.yielding || found.owner === owner) return journal.setYielding(name, owner, false);
@@ -91,11 +94,14 @@ const claimExclusively = ({ journal, clock }: Used, { observation, owner, approv
  * left to an operator. The member's status proves nothing, because ElastiCache may report `associated` until the
  * cluster has left.
  */
-const stopWhileSeparating = ({ observation: { here, incident }, evidence: { change } }: Decided, now: Date): void => {
+const stopWhileSeparating = (
+  { observation: { here, incident }, evidence: { change } }: PromotionDecision,
+  now: Date,
+): void => {
   const { intent } = incident;
   if (change && isSeparating(intent, now.getTime()) && intent.to === here)
     throw new PlanChanged(
-      `${here} may be leaving its Global Datastore: the separation was requested at ${timeOf(intent.separateCalledAt)}, and no run will promote it for an hour after that`,
+      `${here} may be leaving its Global Datastore: the separation was requested at ${formatTime(intent.separateCalledAt)}, and no run will promote it for an hour after that`,
     );
 };
 
@@ -104,29 +110,32 @@ const stopWhileSeparating = ({ observation: { here, incident }, evidence: { chan
  * call after another check and with a new epoch. After any other failure, `CheckPromotion` reads the result.
  */
 const callOnce = async (
-  { topology, journal, clock }: Used,
+  { topology, journal, clock }: PromotionPorts,
   { observation: { here, name, datastore }, epoch }: { observation: Observation; epoch: Epoch },
 ): Promise<void> => {
   const { globalReplicationGroupId, replicationGroups } = datastore;
   try {
-    await topology.promote({ globalReplicationGroupId, replicationGroupId: groupIdIn({ replicationGroups }, here) });
+    await topology.promote({
+      globalReplicationGroupId,
+      replicationGroupId: getReplicationGroupId({ replicationGroups }, here),
+    });
   } catch (error) {
-    if (!(error instanceof Error) || !isRefusal({ Error: error.name })) throw error;
-    const note = () => journal.noteProgress(name, epoch, { refusedAt: clock.now().toISOString() });
+    if (!(error instanceof Error) || !isRejectedCall({ Error: error.name })) throw error;
+    const recordRejection = () => journal.recordProgress(name, epoch, { refusedAt: clock.now().toISOString() });
     if (!provesSafeToRepeat(error.name)) {
       // Operators must learn about the rejection even if the journal write also fails.
-      await attempt(note);
+      await attempt(recordRejection);
       throw error;
     }
-    await note();
+    await recordRejection();
     throw new PromotionThrottled(`${error.name}: ${error.message}`, { cause: error });
   }
 };
 
 /** Builds the workflow state's output for a recorded call. */
-export const promotionOf = (intent: Intent, readAt: number): Promotion => {
+export const toPromotionOutput = (intent: Intent, readAt: number): Promotion => {
   const { kind, epoch, from, calledAt } = intent;
-  const fence = fenceOf(intent);
+  const fence = fromStoredFence(intent);
   return {
     outcome: kind === 'adopt' ? 'already-primary' : 'requested',
     epoch,
@@ -149,12 +158,12 @@ const stopIfOvertaken = async (
 ): Promise<void> => {
   const { name, datastore } = observation;
   await Promise.all(
-    rivalsOf(observation, from).map(async (rival) => {
+    listCompetingRegions(observation, from).map(async (rival) => {
       const [group, published] = await Promise.all([
         ports.topology.readGroup(rival, datastore.globalReplicationGroupId),
         readPublishedIn(ports, { region: rival, name }),
       ]);
-      const overtaken = overtakenBy(observation, { rival, from, group, published });
+      const overtaken = checkOvertaken(observation, { rival, from, group, published });
       if (overtaken) throw new PlanChanged(withCode('NoLongerNeeded', `another Region was faster. ${overtaken}`));
     }),
   );

@@ -1,6 +1,6 @@
 import type { Ports } from '../../ports.ts';
 import { executionName } from '../../state/claim.ts';
-import { canonical } from '../../state/published-parameter.ts';
+import { canonicalJson } from '../../state/published-parameter.ts';
 
 /**
  * Starts the run that handles an outage. The run's name contains the outage's start time, so several starts for the
@@ -14,6 +14,6 @@ export const startRun = async (
   const reason = `${detail} since ${since.toISOString()}`.slice(0, 500);
   await executions.start(
     executionName(datastore, since, attempt),
-    canonical({ datastore, reason, requestedBy: 'reconcile' }),
+    canonicalJson({ datastore, reason, requestedBy: 'reconcile' }),
   );
 };

@@ -1,46 +1,47 @@
 import type { Config } from '../../contract/config.ts';
 import { Outcome } from '../../contract/execution.ts';
-import type { GameDay, Move } from '../../contract/game-day.ts';
+import type { GameDay, GameDayMove } from '../../contract/game-day.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Region } from '../../contract/region.ts';
 import { gameDayRequester } from '../../contract/request.ts';
 import type { Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { timeOf } from '../../shared/time.ts';
-import { automationInForce } from '../../state/automation-switch.ts';
+import { formatTime } from '../../shared/time.ts';
+import { getEffectiveAutomation } from '../../state/automation-switch.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
-import { datastoreOf } from '../../state/observation.ts';
-import { canonical } from '../../state/published-parameter.ts';
-import { moveOf } from '../move.ts';
+import { getDatastore } from '../../state/observation.ts';
+import { canonicalJson } from '../../state/published-parameter.ts';
+import { evaluateMove } from '../move.ts';
 
 export type MovePorts = Pick<Ports, 'clock' | 'parameters' | 'rehearsal'>;
 
-interface Wanted {
+interface MoveInput {
   readonly config: Config;
   readonly day: GameDay;
   readonly from: Region;
   readonly to: Region;
   /** The result of this step's previous call. */
-  readonly before: Move | undefined;
+  readonly before: GameDayMove | undefined;
 }
 
 /**
  * Starts a switchover in the target Region, or reads its result. If the switchover was held for a transient reason, it
  * is restarted under a new name. Safe to retry, because each execution name starts only one execution.
  */
-export const movePrimary = async (ports: MovePorts, wanted: Wanted): Promise<Move> => {
+export const movePrimary = async (ports: MovePorts, moveInput: MoveInput): Promise<GameDayMove> => {
   const { clock, rehearsal } = ports;
-  const { day, from, to, before } = wanted;
+  const { day, from, to, before } = moveInput;
   if (clock.now().getTime() > Date.parse(day.endsAt))
     return {
       ...(before ?? { execution: '', attempt: 0 }),
       isOver: true,
-      detail: `the game day reached its time limit at ${timeOf(day.endsAt)}`,
+      detail: `the game day reached its time limit at ${formatTime(day.endsAt)}`,
     };
   const end = before?.execution ? await rehearsal.endOf(before.execution) : undefined;
   if (before?.execution && !end) return before;
   const attempt = (before?.attempt ?? 0) + 1;
-  const move = before && end && moveOf(outcomeIn(end.output), { before, ...(await readContext(ports, wanted)) });
+  const move =
+    before && end && evaluateMove(parseOutcome(end.output), { before, ...(await readContext(ports, moveInput)) });
   if (move?.isOver) return move;
   const input = {
     datastore: day.datastore,
@@ -49,20 +50,24 @@ export const movePrimary = async (ports: MovePorts, wanted: Wanted): Promise<Mov
     reason: `game day ${day.execution.name}`,
     requestedBy: gameDayRequester,
   };
-  const execution = await rehearsal.start(to, `${day.execution.name}-${to}-${attempt}`.slice(-80), canonical(input));
+  const execution = await rehearsal.start(
+    to,
+    `${day.execution.name}-${to}-${attempt}`.slice(-80),
+    canonicalJson(input),
+  );
   const { unread, changing } = move ?? {};
   return { isOver: false, execution, attempt, ...(unread && { unread }), ...(changing && { changing }) };
 };
 
-const outcomeIn = (output: string | undefined): Partial<Outcome> | undefined =>
+const parseOutcome = (output: string | undefined): Partial<Outcome> | undefined =>
   Outcome.partial().loose().safeParse(parseJson(output)).data;
 
-const readContext = async (ports: MovePorts, { config, day: { datastore: name, away }, from, to }: Wanted) => {
+const readContext = async (ports: MovePorts, { config, day: { datastore: name, away }, from, to }: MoveInput) => {
   const [read, published] = await Promise.all([
     ports.parameters.readSwitch(to, name),
     to === away ? undefined : readPublishedIn(ports, { region: away, name }),
   ]);
-  const { automation } = automationInForce(datastoreOf(config, name).policy.automation, {
+  const { automation } = getEffectiveAutomation(getDatastore(config, name).policy.automation, {
     read,
     now: ports.clock.now(),
   });

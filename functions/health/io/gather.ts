@@ -1,29 +1,29 @@
 import type { Datastore } from '../../contract/config.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Run } from '../../contract/execution.ts';
 import type { Incident } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Settings } from '../../contract/settings.ts';
-import type { TouchAnswer } from '../../contract/touch.ts';
-import { badSinceOf } from '../../decision/probe-history.ts';
-import { isAhead, mayLag, newestIntent, withTrueRoles } from '../../decision/promoted.ts';
+import type { TouchResponse } from '../../contract/touch.ts';
+import { computeBadSince } from '../../decision/probe-history.ts';
+import { isAhead, latestIntent, mayLag, withActualRoles } from '../../decision/promoted.ts';
 import { assessReplication, isOffsetKnown } from '../../decision/replication.ts';
 import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
 import { namesToResolve } from '../../publication/dns-clients.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { parseEpoch } from '../../shared/epoch.ts';
 import { readWhileThrottled } from '../../shared/while-throttled.ts';
-import { automationInForce } from '../../state/automation-switch.ts';
+import { getEffectiveAutomation } from '../../state/automation-switch.ts';
 import { byRegion } from '../../state/io/by-region.ts';
 import { checkPublished } from '../../state/io/check-published.ts';
-import { judgeParameters } from '../../state/io/judge-parameters.ts';
 import { readPublished, readPublishedIn, readSeparated } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
+import { validateParameters } from '../../state/io/validate-parameters.ts';
 import { unjournaledEpoch } from '../../state/journal-behind.ts';
-import { type ClientAlarm, datastoreOf, type Observation, type Subject } from '../../state/observation.ts';
-import { takesWrites } from '../../state/own-region.ts';
-import { isStandalone, memberIn, onlyPrimary } from '../../state/roles.ts';
+import { acceptsWrites } from '../../state/local-region.ts';
+import { type ClientAlarm, type DatastoreContext, getDatastore, type Observation } from '../../state/observation.ts';
+import { findLocalMember, isStandalone, onlyPrimary } from '../../state/roles.ts';
 import type { CheckedParameter } from '../../state/targets.ts';
 import { withDemotions } from './read-demotions.ts';
 
@@ -33,7 +33,7 @@ export type EvidencePorts = Pick<
   'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'
 >;
 
-export interface Scope extends Subject {
+export interface Scope extends DatastoreContext {
   /** Absent if there is no witness. */
   readonly witnessRegion?: Region | undefined;
   /**
@@ -57,48 +57,53 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   const { here, name, datastore, purpose } = scope;
   const readFrom = clock.now().getTime();
   const members = Object.keys(datastore.replicationGroups);
-  const member = topology.readMember(here, groupIdIn(datastore, here));
+  const member = topology.readMember(here, getReplicationGroupId(datastore, here));
   const readGroup = (region: Region) => topology.readGroup(region, datastore.globalReplicationGroupId);
   const readOther = (region: Region) =>
     scope.isPlanned ? readWhileThrottled(ports, () => readGroup(region)) : readGroup(region);
   const ownGroup = readGroup(here);
-  const ownParameter = readPublishedIn(ports, { region: here, name });
-  const checked = ownParameter.then((result) => {
+  const localParameter = readPublishedIn(ports, { region: here, name });
+  const checked = localParameter.then((result) => {
     const parameter = valueIfAnswered(result);
-    const named = parameter?.primaryRegion === here ? member : undefined;
-    return parameter && checkPublished(ports, { name, datastore, parameter, member: named });
+    const publishedMember = parameter?.primaryRegion === here ? member : undefined;
+    return parameter && checkPublished(ports, { name, datastore, parameter, member: publishedMember });
   });
 
-  const noted = journal.readIncident(name);
+  const incidentRead = journal.readIncident(name);
 
-  const [views, own, outside, published, touched, probe, memory, incident, flag, acknowledged] = await Promise.all([
-    byRegion(members, (region) => (region === here ? ownGroup : readOther(region))),
-    member,
-    purpose === 'outage' ? askOutside(ports, scope) : undefined,
-    readPublished(ports, scope, ownParameter),
-    touch(ports, scope, { member, ownGroup, parameter: checked, incident: noted }),
-    journal.readProbe(name),
-    purpose === 'publication' ? undefined : journal.readReconcile(name),
-    noted,
-    parameters.readSwitch(here, name),
-    // Read together with each Region's endpoint parameter, so that a Region that is down costs no extra time.
-    byRegion(members, (region) => parameters.readAcknowledgement(region, name)),
-  ]);
-  const { groups, ahead } = trueRoles({ here, groups: views, member: own, touch: touched, incident }, clock.now());
-  const offsetsKnown = valueIfAnswered(touched)?.local?.shards.every((shard) => isOffsetKnown(shard, probe)) ?? false;
+  const [views, own, outside, published, touchResult, probe, memory, incident, switchRead, acknowledged] =
+    await Promise.all([
+      byRegion(members, (region) => (region === here ? ownGroup : readOther(region))),
+      member,
+      purpose === 'outage' ? queryOutsideObservers(ports, scope) : undefined,
+      readPublished(ports, scope, localParameter),
+      touch(ports, scope, { member, ownGroup, parameter: checked, incident: incidentRead }),
+      journal.readProbe(name),
+      purpose === 'publication' ? undefined : journal.readReconcile(name),
+      incidentRead,
+      parameters.readSwitch(here, name),
+      // Read together with each Region's endpoint parameter, so that a Region that is down costs no extra time.
+      byRegion(members, (region) => parameters.readAcknowledgement(region, name)),
+    ]);
+  const { groups, ahead } = correctRoles(
+    { here, groups: views, member: own, touch: touchResult, incident },
+    clock.now(),
+  );
+  const offsetsKnown =
+    valueIfAnswered(touchResult)?.local?.shards.every((shard) => isOffsetKnown(shard, probe)) ?? false;
   const nodes = valueIfAnswered(own)?.nodes ?? [];
   const replicationLag = offsetsKnown || nodes.length === 0 ? undefined : await monitoring.readReplicationLag(nodes);
-  const facts = { datastore, probe, touch: touched, replicationLag, readFrom, readAt: clock.now().getTime() };
-  const isStandby = memberIn(valueIfAnswered(groups.get(here)), scope)?.role === 'SECONDARY';
-  const observers = outside ?? (isStandby && hasStopped(facts) ? await askOutside(ports, scope) : undefined);
+  const facts = { datastore, probe, touch: touchResult, replicationLag, readFrom, readAt: clock.now().getTime() };
+  const isStandby = findLocalMember(valueIfAnswered(groups.get(here)), scope)?.role === 'SECONDARY';
+  const observers = outside ?? (isStandby && hasStopped(facts) ? await queryOutsideObservers(ports, scope) : undefined);
   const separatedMembers = purpose === 'publication' && (await readSeparated(ports, { here, datastore, published }));
-  const epochs = { here, published, recordEpoch: recordEpochOf(touched, datastore) };
+  const epochs = { here, published, recordEpoch: getDnsEpoch(touchResult, datastore) };
   // The journal and the parameters are read concurrently, so an epoch may have been accepted and published in between.
   // Only a second read of the journal can rule that out.
   const isBehind = unjournaledEpoch({ ...epochs, incident }) !== undefined;
   const journaled = isBehind ? await journal.readIncident(name) : incident;
   const readAt = clock.now();
-  const inForce = automationInForce(datastore.policy.automation, { read: flag, now: readAt });
+  const inForce = getEffectiveAutomation(datastore.policy.automation, { read: switchRead, now: readAt });
   const observation: Observation = {
     readFrom,
     readAt: readAt.getTime(),
@@ -110,11 +115,11 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     member: own,
     ...(separatedMembers && { separatedMembers }),
     ...(observers ?? { witness: new Map(), clientAlarms: [] }),
-    touch: touched,
+    touch: touchResult,
     probe,
     memory,
     published,
-    ownParameter: await checked,
+    localParameter: await checked,
     recordEpoch: epochs.recordEpoch,
     incident: journaled,
     automation: inForce.automation,
@@ -124,40 +129,42 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   };
   // `Reconcile` validates the parameters itself, after it has read its stored state.
   if (purpose === 'publication') return withDemotions(ports, observation);
-  return judgeParameters(ports, observation, { remembered: memory?.reported });
+  return validateParameters(ports, observation, { remembered: memory?.reported });
 };
 
 /** Returns the views with this Region as PRIMARY, if its cache is ahead of the API. */
-const trueRoles = (
+const correctRoles = (
   read: Pick<Observation, 'here' | 'groups' | 'member' | 'touch' | 'incident'>,
   now: Date,
 ): Pick<Observation, 'groups' | 'ahead'> => {
-  const intent = newestIntent(read.incident);
-  const beside = { intent, takesWrites: takesWrites(read), now: now.getTime() };
-  if (!intent || !isAhead(valueIfAnswered(read.groups.get(read.here)), beside)) return { groups: read.groups };
+  const intent = latestIntent(read.incident);
+  const context = { intent, acceptsWrites: acceptsWrites(read), now: now.getTime() };
+  if (!intent || !isAhead(valueIfAnswered(read.groups.get(read.here)), context)) return { groups: read.groups };
   return {
-    groups: new Map([...read.groups].map(([region, group]) => [region, withTrueRoles(group, beside)])),
+    groups: new Map([...read.groups].map(([region, group]) => [region, withActualRoles(group, context)])),
     ahead: { from: intent.from, aheadAt: intent.aheadAt ?? now.toISOString() },
   };
 };
 
 const hasStopped = (facts: Parameters<typeof assessReplication>[0] & Pick<Observation, 'readFrom'>): boolean =>
-  badSinceOf(facts, undefined) !== undefined || assessReplication(facts).verdict === 'stopped';
+  computeBadSince(facts, undefined) !== undefined || assessReplication(facts).verdict === 'stopped';
 
 /** Queries the observers outside this Region's network: the witness and the client alarms. */
-const askOutside = async (ports: EvidencePorts, { here, datastore, witnessRegion }: Scope) => {
+const queryOutsideObservers = async (ports: EvidencePorts, { here, datastore, witnessRegion }: Scope) => {
   const hasWitness = witnessRegion !== undefined;
   const others = hasWitness ? Object.keys(datastore.replicationGroups).filter((region) => region !== here) : [];
   const [witness, clientAlarms] = await Promise.all([
     byRegion(others, (region) =>
-      attemptOrUnknown(() => ports.functions.witness({ region, replicationGroupId: groupIdIn(datastore, region) })),
+      attemptOrUnknown(() =>
+        ports.functions.witness({ region, replicationGroupId: getReplicationGroupId(datastore, region) }),
+      ),
     ),
     readClientAlarms(ports, datastore),
   ]);
   return { hasWitness, witnessRegion, witness, clientAlarms };
 };
 
-interface Own {
+interface LocalReads {
   readonly member: Promise<CallResult<MemberView>>;
   readonly ownGroup: Promise<CallResult<GroupView>>;
   readonly parameter: Promise<CheckedParameter | undefined>;
@@ -168,17 +175,18 @@ interface Own {
 const touch = async (
   ports: EvidencePorts,
   { here, name, datastore, purpose }: Scope,
-  own: Own,
-): Promise<CallResult<TouchAnswer>> => {
+  own: LocalReads,
+): Promise<CallResult<TouchResponse>> => {
   const resolve = namesToResolve(datastore);
   if (purpose === 'dns')
     return attemptOrUnknown(() => ports.functions.touch(name, { datastore: name, resolve: [...(resolve ?? [])] }));
   const [member, group, parameter] = await Promise.all([own.member, own.ownGroup, own.parameter]);
   const view = valueIfAnswered(group);
-  const mine = valueIfAnswered(member);
-  const isPrimary = (view !== undefined && onlyPrimary(view) === here) || (mine !== undefined && isStandalone(mine));
+  const localMember = valueIfAnswered(member);
+  const isPrimary =
+    (view !== undefined && onlyPrimary(view) === here) || (localMember !== undefined && isStandalone(localMember));
   const mayBeAhead =
-    view?.status === 'modifying' && mayLag(view, newestIntent(await own.incident), ports.clock.now().getTime());
+    view?.status === 'modifying' && mayLag(view, latestIntent(await own.incident), ports.clock.now().getTime());
   const canary = (purpose === 'publication' && isPrimary) || mayBeAhead;
   return touchCaches(ports, {
     here,
@@ -193,7 +201,7 @@ const touch = async (
 };
 
 /** Extracts the epoch in DNS from the names that `TouchCache` resolved. */
-export const recordEpochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore): Observation['recordEpoch'] => {
+export const getDnsEpoch = (touch: CallResult<TouchResponse>, { dns }: Datastore): Observation['recordEpoch'] => {
   if (dns === 'none') return { outcome: 'answered', value: undefined };
   const found = valueIfAnswered(touch)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
   if (!found || found.outcome === 'unknown') return { outcome: 'unknown', detail: 'the epoch record did not resolve' };
@@ -209,7 +217,7 @@ export const observeOutage = (
   observeDatastore(ports, {
     here: region,
     name,
-    datastore: datastoreOf(config, name),
+    datastore: getDatastore(config, name),
     witnessRegion: config.witness,
     purpose: 'outage',
     isPlanned: trigger === 'planned',

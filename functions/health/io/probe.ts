@@ -1,13 +1,13 @@
 import type { Config } from '../../contract/config.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
-import type { Verdict } from '../../contract/evidence.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
+import type { OutageVerdict } from '../../contract/evidence.ts';
 import type { ProbeMemory } from '../../contract/journal.ts';
 import { metrics } from '../../contract/names.ts';
-import type { TouchAnswer } from '../../contract/touch.ts';
+import type { TouchResponse } from '../../contract/touch.ts';
 import { assessTestWrite } from '../../decision/confirmations.ts';
 import { probeIntervalMs } from '../../decision/heartbeat.ts';
 import { hasReached, rememberCheck } from '../../decision/probe-history.ts';
-import { newestIntent, withTrueRoles } from '../../decision/promoted.ts';
+import { latestIntent, withActualRoles } from '../../decision/promoted.ts';
 import { assessReplication, isLoadingAfterStop } from '../../decision/replication.ts';
 import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
 import { announceIfLost } from '../../publication/io/announce.ts';
@@ -15,11 +15,11 @@ import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { checkPublished, rememberAddress } from '../../state/io/check-published.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import type { Subject } from '../../state/observation.ts';
-import { isStandalone, memberIn, primaryIn } from '../../state/roles.ts';
-import { blindness, hasWokenForBlindness } from '../blindness.ts';
-import { isRepeated, rememberTimer, type Timer } from '../check-times.ts';
-import { failedWriteOf } from '../failed-write.ts';
+import type { DatastoreContext } from '../../state/observation.ts';
+import { findLocalMember, getReportedPrimary, isStandalone } from '../../state/roles.ts';
+import { findBlindnessReason, hasIncidentForBlindness } from '../blindness.ts';
+import { isDuplicateCheck, rememberTimer, type Timer } from '../check-times.ts';
+import { toFailedWrite } from '../failed-write.ts';
 import { rememberGaps } from '../gaps.ts';
 
 type CheckPorts = Pick<
@@ -28,7 +28,7 @@ type CheckPorts = Pick<
 >;
 
 /** A datastore that `Probe` checks. */
-export type Checked = Subject & Pick<Config, 'fewerWakes'>;
+export type ProbeSubject = DatastoreContext & Pick<Config, 'fewerWakes'>;
 
 /** The result of a check, for a caller that may need to start a run. */
 interface CheckResult {
@@ -44,18 +44,18 @@ interface CheckResult {
  * published as metrics. `ProbeRan` is counted last, and only if the check was not blind, because a blind observer is no
  * better than none. With `fewerWakes`, a blind check also counts while an incident is open for its cause.
  */
-export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Timer): Promise<CheckResult> => {
+export const checkOnce = async (ports: CheckPorts, subject: ProbeSubject, timer: Timer): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
   const { here, name, datastore } = subject;
   // The heartbeat is written even if the journal fails. Without it, the other Regions would assume that writes are
   // being lost.
-  const remembered = attemptOrUnknown(() => journal.readProbe(name));
+  const memoryRead = attemptOrUnknown(() => journal.readProbe(name));
   const [group, member] = await Promise.all([
     readRoles(ports, subject),
-    topology.readMember(here, groupIdIn(datastore, here)),
+    topology.readMember(here, getReplicationGroupId(datastore, here)),
   ]);
   const own = valueIfAnswered(member);
-  const role = roleOf(memberIn(valueIfAnswered(group), subject)?.role, own);
+  const role = toProbeRole(findLocalMember(valueIfAnswered(group), subject)?.role, own);
   const mayBeUnreadPrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !own;
   const [{ touched, failedWrite }] = await Promise.all([
     touch(ports, subject, { role, own }),
@@ -63,9 +63,9 @@ export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Time
     role === 'PRIMARY' && rememberAddress(ports, { name, region: here, member: own }),
   ]);
   const readAt = clock.now().getTime();
-  const memoryBefore = await remembered;
+  const memoryBefore = await memoryRead;
   if (memoryBefore.outcome !== 'answered') throw new Error(`the journal cannot be read: ${memoryBefore.detail}`);
-  if (isRepeated(memoryBefore.value, timer)) return { badSince: undefined, isCutOff: false };
+  if (isDuplicateCheck(memoryBefore.value, timer)) return { badSince: undefined, isCutOff: false };
   const intervalMs = probeIntervalMs(datastore);
   const memory = rememberCheck(memoryBefore.value, {
     datastore: name,
@@ -74,7 +74,7 @@ export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Time
     at: readAt,
     intervalMs,
   });
-  const primary = role === 'PRIMARY' ? here : primaryIn(group);
+  const primary = role === 'PRIMARY' ? here : getReportedPrimary(group);
   const gaps = rememberGaps(memoryBefore.value?.gaps, { memory, answer: valueIfAnswered(touched), primary });
   await journal.writeProbe(
     {
@@ -99,17 +99,17 @@ export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Time
     // be observed one check later, and an alarm without datapoints recovers on its first good one.
     const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up';
     const values = [
-      ...metricOf(metrics.dataArriving, data),
-      ...metricOf(metrics.primaryReachable, isRecovering ? 'unknown' : reach),
+      ...toDatapoints(metrics.dataArriving, data),
+      ...toDatapoints(metrics.primaryReachable, isRecovering ? 'unknown' : reach),
     ].map((value) => ({ ...value, highResolution }));
     meter.record(values, dimensions);
   }
-  const blind = blindness(role, touched);
-  if (blind !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: blind });
-  if (blind === undefined || (subject.fewerWakes && (await isBlindnessKnown(ports, name))))
+  const blindReason = findBlindnessReason(role, touched);
+  if (blindReason !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: blindReason });
+  if (blindReason === undefined || (subject.fewerWakes && (await isBlindnessKnown(ports, name))))
     meter.count(metrics.probeRan, dimensions);
   // Without a good datapoint after the bad ones, CloudWatch would raise `primary-down` minutes after the promotion.
-  if (role === 'PRIMARY' && memoryBefore.value?.role === 'SECONDARY' && blind === undefined)
+  if (role === 'PRIMARY' && memoryBefore.value?.role === 'SECONDARY' && blindReason === undefined)
     meter.record([{ name: metrics.dataArriving, value: 1, highResolution }], dimensions);
   await announceIfLost(ports, subject, { member: own, touch: touched });
   const wasReached = memoryBefore.value !== undefined && hasReached(memoryBefore.value);
@@ -122,7 +122,7 @@ const isBlindnessKnown = async ({ journal }: CheckPorts, name: string): Promise<
     attemptOrUnknown(() => journal.readIncident(name)),
     attemptOrUnknown(() => journal.readReconcile(name)),
   ]);
-  return hasWokenForBlindness(valueIfAnswered(incident)?.outage, valueIfAnswered(memory)?.standing);
+  return hasIncidentForBlindness(valueIfAnswered(incident)?.outage, valueIfAnswered(memory)?.standing);
 };
 
 /**
@@ -131,19 +131,19 @@ const isBlindnessKnown = async ({ journal }: CheckPorts, name: string): Promise<
  */
 const readRoles = async (
   { clock, journal, topology }: CheckPorts,
-  { here, name, datastore }: Subject,
+  { here, name, datastore }: DatastoreContext,
 ): Promise<CallResult<GroupView>> => {
   const group = await topology.readGroup(here, datastore.globalReplicationGroupId);
-  if (valueIfAnswered(group)?.status !== 'modifying' || primaryIn(group) === here) return group;
+  if (valueIfAnswered(group)?.status !== 'modifying' || getReportedPrimary(group) === here) return group;
   const incident = valueIfAnswered(await attemptOrUnknown(() => journal.readIncident(name)));
-  const intent = incident && newestIntent(incident);
-  return withTrueRoles(group, { intent, takesWrites: false, now: clock.now().getTime() });
+  const intent = incident && latestIntent(incident);
+  return withActualRoles(group, { intent, acceptsWrites: false, now: clock.now().getTime() });
 };
 
 /**
  * A cluster that has left its Global Datastore accepts writes as a standalone cluster, so it is treated as a primary.
  */
-const roleOf = (role: string | undefined, own: MemberView | undefined): ProbeMemory['role'] => {
+const toProbeRole = (role: string | undefined, own: MemberView | undefined): ProbeMemory['role'] => {
   if (role === 'PRIMARY' || role === 'SECONDARY') return role;
   return own && isStandalone(own) ? 'PRIMARY' : 'unknown';
 };
@@ -151,14 +151,14 @@ const roleOf = (role: string | undefined, own: MemberView | undefined): ProbeMem
 const verdicts = { arriving: 'up', stopped: 'down', unknown: 'unknown' } as const;
 
 /** An unknown value does not publish a datapoint, because a zero would look like a measurement. */
-const metricOf = (name: string, verdict: Verdict) =>
+const toDatapoints = (name: string, verdict: OutageVerdict) =>
   verdict === 'unknown' ? [] : [{ name, value: verdict === 'up' ? 1 : 0 }];
 
 const touch = async (
   ports: CheckPorts,
-  { here, name, datastore }: Subject,
+  { here, name, datastore }: DatastoreContext,
   { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
-): Promise<{ touched: CallResult<TouchAnswer> } & Pick<ProbeMemory, 'failedWrite'>> => {
+): Promise<{ touched: CallResult<TouchResponse> } & Pick<ProbeMemory, 'failedWrite'>> => {
   const parameter =
     role === 'SECONDARY' ? valueIfAnswered(await readPublishedIn(ports, { region: here, name })) : undefined;
   const touched = await touchCaches(ports, {
@@ -170,7 +170,7 @@ const touch = async (
     parameter: parameter && (await checkPublished(ports, { name, datastore, parameter, remember: true })),
   });
   const to = role === 'PRIMARY' ? here : parameter?.primaryRegion;
-  return { touched, failedWrite: failedWriteOf(valueIfAnswered(touched), { role, to }) };
+  return { touched, failedWrite: toFailedWrite(valueIfAnswered(touched), { role, to }) };
 };
 
 /**
@@ -181,10 +181,14 @@ const touch = async (
  * The parameter may be stale, in which case a replica rejects the write. For the same reason, the response is not used
  * as evidence.
  */
-const beatIfPublished = async (ports: CheckPorts, subject: Subject, member: CallResult<MemberView>): Promise<void> => {
+const beatIfPublished = async (
+  ports: CheckPorts,
+  subject: DatastoreContext,
+  member: CallResult<MemberView>,
+): Promise<void> => {
   const { here, name } = subject;
   const parameter = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
   if (parameter?.primaryRegion !== here) return;
-  const ownParameter = await checkPublished(ports, { ...subject, parameter, member: Promise.resolve(member) });
-  await touchCaches(ports, { ...subject, ownParameter, beat: true });
+  const localParameter = await checkPublished(ports, { ...subject, parameter, member: Promise.resolve(member) });
+  await touchCaches(ports, { ...subject, localParameter, beat: true });
 };

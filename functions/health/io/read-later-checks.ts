@@ -1,6 +1,6 @@
 import type { Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import type { LaterChecks } from '../signs-at-close.ts';
+import type { LaterChecks } from '../signals-at-close.ts';
 
 /**
  * Reads the checks for the final page of a run that has waited. Never rejects, because the page must be sent even if

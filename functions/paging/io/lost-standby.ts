@@ -1,19 +1,19 @@
 import type { Config } from '../../contract/config.ts';
-import type { Standing } from '../../contract/journal.ts';
+import type { ActiveAlert } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
-import { review } from '../../problems/memory.ts';
-import { nameOf, type Problem, type ProblemName } from '../../problems/problem.ts';
+import { reviewAlerts } from '../../problems/memory.ts';
+import { getAlertName, type Problem, type ProblemName } from '../../problems/problem.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { hasWokenSince, isSameLoss, missesStandbySince } from '../lost-standby.ts';
+import { hasAlertedSince, isSameLoss, lacksStandbySince } from '../lost-standby.ts';
 
-type Reading = Pick<Ports, 'clock' | 'journal'>;
+type ReadPorts = Pick<Ports, 'clock' | 'journal'>;
 
-interface Round {
+interface PassInput {
   readonly config: Config;
   /** The datastore, or the cache under `backups`. */
   readonly name: string;
   readonly found: readonly Problem[];
-  readonly standing: readonly Standing[] | undefined;
+  readonly standing: readonly ActiveAlert[] | undefined;
   /**
    * For a cache whose clients may have come from the unreachable Region: when an operator moved them to this Region.
    */
@@ -26,25 +26,25 @@ interface Round {
  * Returns the problem that means that no other Region could take over. A cache under `backups` has only one other
  * Region.
  */
-const reasonFor = ({ datastores }: Config, name: string): ProblemName =>
+const getNoStandbyReason = ({ datastores }: Config, name: string): ProblemName =>
   Object.hasOwn(datastores, name) ? 'NoStandby' : 'StandbyAway';
 
 /**
  * Returns the problems of a pass, with the loss of the last standby marked as urgent. With `fewerWakes`, that Region's
  * return does not open an incident, so its loss must. Reads the journal only when the page is due. Never rejects.
  */
-export const withLostStandby = async (ports: Reading, round: Round): Promise<readonly Problem[]> => {
-  const { config, name, found, standing = [] } = round;
+export const withLostStandby = async (ports: ReadPorts, pass: PassInput): Promise<readonly Problem[]> => {
+  const { config, name, found, standing = [] } = pass;
   if (!config.fewerWakes) return found;
-  const reviewed = review(standing, { found, now: ports.clock.now() });
-  const lost = reviewed.due.find((problem) => problem.reason === reasonFor(config, name));
+  const reviewed = reviewAlerts(standing, { found, now: ports.clock.now() });
+  const lost = reviewed.due.find((problem) => problem.reason === getNoStandbyReason(config, name));
   const { firstSeenAt: since, pagedAt = '' } = {
-    ...reviewed.standing.find((one) => lost && one.reason === nameOf(lost)),
+    ...reviewed.standing.find((one) => lost && one.reason === getAlertName(lost)),
   };
   if (since === undefined) return found;
   // By the time the daily reminder is due, the journal has dropped the outages that opened an incident.
-  const isOldNews = config.fewerWakes === 'grouped' && (round.isReplaced || pagedAt >= since);
-  if (isOldNews || (await isKnown(ports, { ...round, since }))) return found;
+  const wasReported = config.fewerWakes === 'grouped' && (pass.isReplaced || pagedAt >= since);
+  if (wasReported || (await isLossReported(ports, { ...pass, since }))) return found;
   return found.map((problem) => (problem === lost ? { ...problem, wakes: true } : problem));
 };
 
@@ -52,20 +52,20 @@ export const withLostStandby = async (ports: Reading, round: Round): Promise<rea
  * A lost Region opens only one incident, however many datastores and caches it hosted. The first affected entry in the
  * configuration opens it, unless an outage already has. An entry that cannot be read counts as not yet reported.
  */
-const isKnown = async ({ journal }: Reading, round: Round & { since: string }): Promise<boolean> => {
-  const { config, name, since, movedAt } = round;
+const isLossReported = async ({ journal }: ReadPorts, pass: PassInput & { since: string }): Promise<boolean> => {
+  const { config, name, since, movedAt } = pass;
   // After a restore away from a lost Region, this Region detects that loss from its very first pass.
   if (movedAt !== undefined && isSameLoss(movedAt, since)) return true;
   const all = [...Object.keys(config.datastores), ...Object.keys(config.backups ?? {})];
   for (const earlier of all.slice(0, all.indexOf(name))) {
     const memory = await attemptOrUnknown(() => journal.readReconcile(earlier));
-    if (missesStandbySince(valueIfAnswered(memory)?.standing, { reason: reasonFor(config, earlier), since }))
+    if (lacksStandbySince(valueIfAnswered(memory)?.standing, { reason: getNoStandbyReason(config, earlier), since }))
       return true;
   }
   const others = all.filter((other) => other !== name);
-  const hasWoken = async (other: string): Promise<boolean> => {
+  const hasAlerted = async (other: string): Promise<boolean> => {
     const outage = valueIfAnswered(await attemptOrUnknown(() => journal.readIncident(other)))?.outage;
-    return hasWokenSince(outage, { since, isBackedUp: !Object.hasOwn(config.datastores, other) });
+    return hasAlertedSince(outage, { since, isBackedUp: !Object.hasOwn(config.datastores, other) });
   };
-  return (await Promise.all(others.map(hasWoken))).includes(true);
+  return (await Promise.all(others.map(hasAlerted))).includes(true);
 };

@@ -1,18 +1,18 @@
-import type { ReconcileMemory, Standing } from '../../contract/journal.ts';
+import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
-import { pagedProblems, review, withPaged } from '../../problems/memory.ts';
-import { delayOf, isDaily, nameOf, type Problem } from '../../problems/problem.ts';
+import { pagedProblems, reviewAlerts, withPaged } from '../../problems/memory.ts';
+import { getAlertName, getPagingDelay, isDaily, type Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { canonical } from '../../state/published-parameter.ts';
+import { canonicalJson } from '../../state/published-parameter.ts';
 import type { Page } from '../pages/page.ts';
-import { type Silence, whyNotDue } from '../silence.ts';
+import { getProblemSilenceReason, type Silence } from '../silence.ts';
 
 /** The notifier's input from one pass of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
-interface Round<T extends Problem> {
+interface NotifierInput<T extends Problem> {
   readonly found: readonly T[];
-  readonly standing: readonly Standing[] | undefined;
+  readonly standing: readonly ActiveAlert[] | undefined;
   /** Stores the active alerts. It may skip the write if nothing has changed. */
-  readonly remember: (standing: readonly Standing[]) => Promise<void>;
+  readonly remember: (standing: readonly ActiveAlert[]) => Promise<void>;
   readonly pageOf: (problem: T) => Page;
   /**
    * Builds the page for resolved problems. Undefined while clients may be unable to write, because "OK" would be
@@ -34,33 +34,33 @@ interface Round<T extends Problem> {
  */
 export const notifyProblems = async <T extends Problem>(
   { clock, pager }: Pick<Ports, 'clock' | 'pager'>,
-  { found, standing: before = [], remember, pageOf, endOf, endPagedAt, onSilence }: Round<T>,
+  { found, standing: before = [], remember, pageOf, endOf, endPagedAt, onSilence }: NotifierInput<T>,
 ): Promise<void> => {
   const now = clock.now();
-  const { due, over, standing: seen } = review(before, { found, now });
+  const { due, over, standing: seen } = reviewAlerts(before, { found, now });
   let standing = seen;
   await remember(standing);
   for (const problem of found.filter((each) => !due.includes(each)))
-    onSilence?.(nameOf(problem), whyNotDue(problem, seen));
+    onSilence?.(getAlertName(problem), getProblemSilenceReason(problem, seen));
   for (const problem of due) {
     await pager.page(pageOf(problem));
-    standing = withPaged(standing, nameOf(problem), now);
+    standing = withPaged(standing, getAlertName(problem), now);
     await remember(standing);
   }
   const rest = standing.filter((one) => !over.includes(one));
   const remaining = pagedProblems(rest).map(({ reason }) => reason);
   // The same fault may have reappeared under another name, and be about to be paged again.
-  const isUntold = (one: T): boolean =>
-    !isDaily(one) && Number.isFinite(delayOf(one)) && !remaining.includes(nameOf(one));
+  const isPending = (one: T): boolean =>
+    !isDaily(one) && Number.isFinite(getPagingDelay(one)) && !remaining.includes(getAlertName(one));
   if (over.length === 0) return;
-  if (!endOf || found.some(isUntold)) return onSilence?.('over', endOf ? 'ProblemComesFirst' : 'NotAllServed');
+  if (!endOf || found.some(isPending)) return onSilence?.('over', endOf ? 'ProblemComesFirst' : 'NotAllServed');
   const { news, covered } = Object.groupBy(over, (one) => (isCovered(one, endPagedAt) ? 'covered' : 'news'));
-  const namesOf = (ended: readonly Standing[]): string[] => ended.map(({ reason }) => reason);
-  if (news) await pager.page(endOf(namesOf(news), remaining));
+  const listNames = (ended: readonly ActiveAlert[]): string[] => ended.map(({ reason }) => reason);
+  if (news) await pager.page(endOf(listNames(news), remaining));
   // An incident left open would suppress the problem's next page, so a rejected resolution is retried. The adapter logs
   // the rejection, because a failing pager topic must not fail every pass.
   const unresolved = await (covered &&
-    pager.resolve(endOf(namesOf(covered), remaining)).then(
+    pager.resolve(endOf(listNames(covered), remaining)).then(
       () => [],
       () => covered,
     ));
@@ -71,18 +71,18 @@ export const notifyProblems = async <T extends Problem>(
  * Stores the active alerts in the `Reconcile` journal item, together with the `rest` of that item. Writes only if
  * something changed.
  */
-export const rememberIn = (
+export const createAlertStore = (
   journal: Ports['journal'],
   { stored, rest }: { readonly stored: ReconcileMemory | undefined; readonly rest: ReconcileMemory },
-): Round<Problem>['remember'] => {
-  let last = canonical(stored);
+): NotifierInput<Problem>['remember'] => {
+  let last = canonicalJson(stored);
   return async (standing) => {
     const item = { ...rest, ...(standing.length > 0 && { standing }) };
-    if (canonical(item) !== last) await journal.writeReconcile(item);
-    last = canonical(item);
+    if (canonicalJson(item) !== last) await journal.writeReconcile(item);
+    last = canonicalJson(item);
   };
 };
 
 /** The pass that paged the end of the outage may still have detected the problem. The next pass runs a minute later. */
-const isCovered = ({ lastSeenAt, pagedAt = '' }: Standing, endPagedAt: string | undefined): boolean =>
+const isCovered = ({ lastSeenAt, pagedAt = '' }: ActiveAlert, endPagedAt: string | undefined): boolean =>
   endPagedAt !== undefined && pagedAt <= endPagedAt && Date.parse(lastSeenAt) - Date.parse(endPagedAt) <= minuteMs / 2;

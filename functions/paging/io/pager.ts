@@ -8,13 +8,13 @@ import { type Message, type Page, renderPage } from '../pages/page.ts';
 export const pager: Adapter<Pager> = (runtime) => {
   const { config } = runtime.settings;
   const sns = topics(runtime);
-  const messageOf = (page: Page): Message => {
+  const toMessage = (page: Page): Message => {
     runtime.onPage?.(page);
     return renderPage(page, config);
   };
   return {
-    page: async (page) => sns.page(messageOf(page)),
-    resolve: async (page) => sns.resolve(messageOf(page)),
-    test: async (page) => sns.test(messageOf(page)),
+    page: async (page) => sns.page(toMessage(page)),
+    resolve: async (page) => sns.resolve(toMessage(page)),
+    test: async (page) => sns.test(toMessage(page)),
   };
 };

@@ -1,25 +1,25 @@
-import type { Group, Observed, Verdict } from '../../contract/availability.ts';
-import type { Move } from '../../contract/page.ts';
-import { type Cache, stateOf } from './groups.ts';
-import { regionsWhere } from './reach.ts';
+import type { AvailabilityVerdict, ClientGroup, ObservedAvailability } from '../../contract/availability.ts';
+import type { PageMove } from '../../contract/page.ts';
+import { type Cache, getOverallState } from './groups.ts';
+import { listRegionsWhereAll } from './reach.ts';
 
 /** Builds the first line of a page. Pure. */
 
-interface Claim {
-  readonly verdict: Verdict;
-  readonly groups: readonly Group[];
+interface FirstLineInput {
+  readonly verdict: AvailabilityVerdict;
+  readonly groups: readonly ClientGroup[];
   readonly cache: Cache | undefined;
   readonly summary: string | undefined;
-  readonly move: Move | undefined;
+  readonly move: PageMove | undefined;
   readonly outage: string | undefined;
   /** The warning that the listed ECS services may be unable to use the cluster. */
   readonly serviceCaveat: string | undefined;
 }
 
 /** An observed verdict comes before the summary of the event. Without an observation, the summary comes first. */
-export const firstLine = (claim: Claim): string => {
-  const { verdict, groups, summary } = claim;
-  const exceptions = groups.flatMap((group) => sentenceOn(group, claim) ?? []);
+export const firstLine = (input: FirstLineInput): string => {
+  const { verdict, groups, summary } = input;
+  const exceptions = groups.flatMap((group) => describeGroup(group, input) ?? []);
   const sentences = (): readonly (string | undefined)[] => {
     switch (verdict.state) {
       case 'unaffected':
@@ -30,7 +30,7 @@ export const firstLine = (claim: Claim): string => {
       case 'earlier':
         return [`${notChecked}. ${verdict.when}, the cache in ${verdict.writer} accepted writes.`, ...exceptions];
       default:
-        return [onCache(verdict, claim), claim.serviceCaveat, ...exceptions, onServices(claim), summary];
+        return [describeCache(verdict, input), input.serviceCaveat, ...exceptions, describeServices(input), summary];
     }
   };
   return sentences().filter(Boolean).join(' ');
@@ -42,7 +42,7 @@ const notChecked = 'Write availability was not checked';
  * A test write proves only that the cache accepts writes. "Clients can write" also requires every client group to reach
  * it.
  */
-const onCache = (verdict: Observed, { groups, serviceCaveat }: Claim): string => {
+const describeCache = (verdict: ObservedAvailability, { groups, serviceCaveat }: FirstLineInput): string => {
   const { state, where, isDoubtful, isLikelyDown } = verdict;
   const detail = verdict.detail.replace(/\.+$/, '');
   if (state === 'unknown')
@@ -51,13 +51,13 @@ const onCache = (verdict: Observed, { groups, serviceCaveat }: Claim): string =>
     return where === undefined
       ? `Clients cannot write: ${detail}.`
       : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still be able to write.`;
-  return stateOf(verdict, groups) === 'served' && serviceCaveat === undefined
+  return getOverallState(verdict, groups) === 'served' && serviceCaveat === undefined
     ? `Clients ${isDoubtful ? 'could write at the last check' : 'can write'}: ${detail}.`
     : `The cache ${isDoubtful ? 'accepted writes at the last check' : 'accepts writes'}: ${detail}.`;
 };
 
 /** A client group is mentioned only if there is something to report about it. */
-const sentenceOn = (group: Group, { cache }: Claim): string | undefined => {
+const describeGroup = (group: ClientGroup, { cache }: FirstLineInput): string | undefined => {
   const { kind, state, why } = group;
   // An existing DNS record keeps its own TTL, which is not available here.
   if (state === 'following')
@@ -65,28 +65,28 @@ const sentenceOn = (group: Group, { cache }: Claim): string | undefined => {
   if (why === undefined) return undefined;
   if (kind === 'services') return `Some ECS services may not have picked up the new endpoint: ${why}.`;
   const target = cache && 'home' in cache ? 'the active cluster' : 'the primary';
-  return `Clients ${whose[kind](group)} ${verbs[state]} ${target}: ${why}.`;
+  return `Clients ${groupQualifiers[kind](group)} ${verbs[state]} ${target}: ${why}.`;
 };
 
-const whose = {
-  parameter: ({ name, mayBeHighest }: Group): string =>
+const groupQualifiers = {
+  parameter: ({ name, mayBeHighest }: ClientGroup): string =>
     `that read ${mayBeHighest ? '' : 'only '}the parameter in ${name}`,
-  dns: ({ name }: Group): string => `that use ${name}`,
+  dns: ({ name }: ClientGroup): string => `that use ${name}`,
   key: (): string => 'that follow the key',
-  region: ({ name }: Group): string => `in ${name}`,
+  region: ({ name }: ClientGroup): string => `in ${name}`,
 };
 
 const verbs = { served: 'can reach', unserved: 'cannot reach', unknown: 'may be unable to reach' };
 
 /** A page never waits for ECS, so after a cutover or an outage it states that the services were not checked. */
-const onServices = ({ verdict, groups, move, outage, serviceCaveat }: Claim): string | undefined => {
+const describeServices = ({ verdict, groups, move, outage, serviceCaveat }: FirstLineInput): string | undefined => {
   if (verdict.state !== 'served' || serviceCaveat !== undefined) return undefined;
-  const silent = regionsWhere(verdict.services, 'isSilent');
-  if (silent.length > 0)
-    return `Unknown whether the ECS services in ${silent.join(' and ')} have picked up the new endpoint.`;
+  const unresponsive = listRegionsWhereAll(verdict.services, 'isSilent');
+  if (unresponsive.length > 0)
+    return `Unknown whether the ECS services in ${unresponsive.join(' and ')} have picked up the new endpoint.`;
   if (!groups.some(({ kind, state, why }) => kind === 'services' && state === 'unknown' && !why)) return undefined;
-  const unread = 'The listed ECS services were not checked';
+  const servicesNotChecked = 'The listed ECS services were not checked';
   if (move?.stage === 'done')
-    return `${unread}. They need a restart to pick up a new endpoint, which takes several minutes.`;
-  return outage === undefined ? undefined : `${unread}.`;
+    return `${servicesNotChecked}. They need a restart to pick up a new endpoint, which takes several minutes.`;
+  return outage === undefined ? undefined : `${servicesNotChecked}.`;
 };

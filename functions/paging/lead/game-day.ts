@@ -1,5 +1,5 @@
 import type { GameDayPause } from '../../contract/journal.ts';
-import { minuteMs, timeOf } from '../../shared/time.ts';
+import { formatTime, minuteMs } from '../../shared/time.ts';
 
 /** Pages about the end of an outage are sent within this time. */
 const afterPauseMs = 3 * minuteMs;
@@ -16,10 +16,10 @@ export const gameDayLines = (pause: GameDayPause | undefined, now: number): read
   if (!pause || now > Date.parse(pause.until) + afterPauseMs) return [];
   const { gameDay, since, until, givesUpAt } = pause;
   const limit =
-    givesUpAt === undefined ? '' : ` It will time out at ${timeOf(givesUpAt)} unless a failover has started.`;
+    givesUpAt === undefined ? '' : ` It will time out at ${formatTime(givesUpAt)} unless a failover has started.`;
   return [
     isPausing(pause, now)
-      ? `This outage is caused by game day ${gameDay}, which paused writes at ${timeOf(since)}.${limit} Its report will show whether any writes were lost.`
-      : `Game day ${gameDay} paused writes from ${timeOf(since)} to ${timeOf(until)}. Any later outage is real. The game day report shows whether any writes were lost and whether you need to move the primary.`,
+      ? `This outage is caused by game day ${gameDay}, which paused writes at ${formatTime(since)}.${limit} Its report will show whether any writes were lost.`
+      : `Game day ${gameDay} paused writes from ${formatTime(since)} to ${formatTime(until)}. Any later outage is real. The game day report shows whether any writes were lost and whether you need to move the primary.`,
   ];
 };

@@ -1,21 +1,21 @@
-import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
+import { factsFromAvailability } from '../../advice/facts-from-availability.ts';
 import { nextStep } from '../../advice/next-step.ts';
-import { todoFor, wordsOf } from '../../advice/words.ts';
-import { type Advice, advice, joined, statementsIn } from '../../contract/advice.ts';
-import { type Availability, isObserved, type Verdict } from '../../contract/availability.ts';
+import { describeStep, describeStepIfAny } from '../../advice/step-text.ts';
+import { type Advice, advice, getStatements, joined } from '../../contract/advice.ts';
+import { type Availability, type AvailabilityVerdict, isObserved } from '../../contract/availability.ts';
 import { hasServices } from '../../contract/ecs-services.ts';
 import type { Page } from '../../contract/page.ts';
 import { gdfCommand } from '../pages/gdf-command.ts';
-import { moveNotes, restartClients, resume } from './after-move.ts';
+import { moveNotes, restartClients, resumeAdvice } from './after-move.ts';
 import { firstLine } from './first-line.ts';
 import { gameDayLines, isPausing } from './game-day.ts';
-import { type Cache, groupsOf, stateOf } from './groups.ts';
-import { pathWarning, serviceWarning, someLackPath } from './reach.ts';
+import { type Cache, getOverallState, listClientGroups } from './groups.ts';
+import { describeServicesWithoutPath, pathWarning, serviceWarning } from './reach.ts';
 
 /** The facts that a page builder or a gdf command has collected. */
-export interface Known
+export interface LeadInput
   extends Partial<Pick<Page, 'kind' | 'datastore' | 'outage' | 'summary' | 'open' | 'move' | 'gameDay' | 'requests'>> {
-  readonly clients: Verdict;
+  readonly clients: AvailabilityVerdict;
   /** Sorted by urgency, most urgent first. */
   readonly todos?: readonly Advice[];
   /**
@@ -30,7 +30,7 @@ export interface Lead {
   /** `served` only if every group of clients is known to reach a cache that accepts writes. */
   readonly state: Availability['state'];
   /** The verdict that `line` states. */
-  readonly clients: Verdict;
+  readonly clients: AvailabilityVerdict;
   readonly line: string;
   /** The second line: the next action. */
   readonly todo: Advice;
@@ -50,19 +50,24 @@ export interface Lead {
  * 1. "Clients can write" requires that every configured client group was checked.
  * 2. "Nothing to do" also requires that all problems were read.
  */
-export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
-  const { datastore: name = '', summary, move, outage, gameDay, requests = [] } = known;
-  const clients = isStillPaused(known) ? pausedByGameDay : known.clients;
-  const groups = groupsOf(clients, cache);
-  const state = stateOf(clients, groups);
-  const question = move && { ...move, services: clients.services, alternatives: requests.map(({ region }) => region) };
-  const [unused, path] = cache && question ? [serviceWarning(cache, question), pathWarning(cache, question)] : [];
+export const buildLead = (input: LeadInput, cache: Cache | undefined): Lead => {
+  const { datastore: name = '', summary, move, outage, gameDay, requests = [] } = input;
+  const clients = isStillPaused(input) ? pausedByGameDay : input.clients;
+  const groups = listClientGroups(clients, cache);
+  const state = getOverallState(clients, groups);
+  const reachQuery = move && {
+    ...move,
+    services: clients.services,
+    alternatives: requests.map(({ region }) => region),
+  };
+  const [unused, path] = cache && reachQuery ? [serviceWarning(cache, reachQuery), pathWarning(cache, reachQuery)] : [];
   const isInLine = clients.state === 'served' && move?.stage !== 'offered';
-  const serviceCaveat = isInLine && cache && question ? (unused ?? someLackPath(cache, question)) : undefined;
-  const tasks = tasksOf(known, { clients, cache, check: checkOf(known, { cache, unused, path }) });
+  const serviceCaveat =
+    isInLine && cache && reachQuery ? (unused ?? describeServicesWithoutPath(cache, reachQuery)) : undefined;
+  const tasks = listTasks(input, { clients, cache, check: getManualCheck(input, { cache, unused, path }) });
   const [todo, ...moreTodos] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
   // gdf does not check clients for a cache that is only a backup copy of a datastore.
-  const isIdle = todo === undefined && known.hasReadAll === true && (state === 'served' || !isObserved(clients));
+  const isIdle = todo === undefined && input.hasReadAll === true && (state === 'served' || !isObserved(clients));
   return {
     state,
     clients,
@@ -80,42 +85,47 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
 };
 
 /** Returns only the first line, for callers that do not have the configuration. */
-export const clientsLine = (clients: Verdict): string => leadOf({ clients }, undefined).line;
+export const clientsLine = (clients: AvailabilityVerdict): string => buildLead({ clients }, undefined).line;
 
 /** Replication resumes as soon as a game day releases the secondary, but the primary is released later. */
-export const isStillPaused = ({ kind, gameDay }: Known): boolean =>
+export const isStillPaused = ({ kind, gameDay }: LeadInput): boolean =>
   kind === 'over' && gameDay !== undefined && isPausing(gameDay.pause, gameDay.now);
 
-const pausedByGameDay: Verdict = { state: 'unserved', detail: 'a game day is still pausing writes' };
+const pausedByGameDay: AvailabilityVerdict = { state: 'unserved', detail: 'a game day is still pausing writes' };
 
-interface Found {
-  readonly clients: Verdict;
+interface TaskContext {
+  readonly clients: AvailabilityVerdict;
   readonly cache: Cache | undefined;
   readonly check: Advice | undefined;
 }
 
-const tasksOf = (known: Known, { clients, cache, check }: Found): Record<'urgent' | 'later', readonly Advice[]> => {
-  const { datastore: name = '', todos = [], open = [], move } = known;
+const listTasks = (
+  input: LeadInput,
+  { clients, cache, check }: TaskContext,
+): Record<'urgent' | 'later', readonly Advice[]> => {
+  const { datastore: name = '', todos = [], open = [], move } = input;
   const isDone = move?.stage === 'done';
-  const ofVerdict =
-    todos.length + open.length === 0 && isObserved(clients) && todoFor(nextStep(factsOfVerdict(clients, undefined)));
+  const verdictTask =
+    todos.length + open.length === 0 &&
+    isObserved(clients) &&
+    describeStepIfAny(nextStep(factsFromAvailability(clients, undefined)));
   const all = [
-    isStillPaused(known) ? wordsOf({ code: 'FollowGameDay' }) : ofVerdict,
+    isStillPaused(input) ? describeStep({ code: 'FollowGameDay' }) : verdictTask,
     ...todos,
     open.length > 0 &&
       `Still open: ${open.join(', ')}. Follow the instructions in ${open.length > 1 ? 'their pages' : 'its page'}.`,
-    isDone && move.isPaused && resume(name),
+    isDone && move.isPaused && resumeAdvice(name),
   ].flatMap((each) => each || []);
-  const mustCheck = check !== undefined && (isDone || (all.length === 0 && !known.hasReadAll));
+  const mustCheck = check !== undefined && (isDone || (all.length === 0 && !input.hasReadAll));
   const urgent = mustCheck ? [joined([check, ...all.slice(0, 1)], ' '), ...all.slice(1)] : all;
-  const isAdvised = todos.flatMap(statementsIn).some(({ code }) => code === 'RestartClients');
+  const isAdvised = todos.flatMap(getStatements).some(({ code }) => code === 'RestartClients');
   return { urgent, later: isDone && !isAdvised ? [restartClients(cache)] : [] };
 };
 
 /** Returns the check that the operator must make manually, because a test write cannot cover it. */
-const checkOf = (
-  { datastore: name = '', kind, outage, move }: Known,
-  { cache, unused, path }: Pick<Found, 'cache'> & Record<'unused' | 'path', Advice | undefined>,
+const getManualCheck = (
+  { datastore: name = '', kind, outage, move }: LeadInput,
+  { cache, unused, path }: Pick<TaskContext, 'cache'> & Record<'unused' | 'path', Advice | undefined>,
 ): Advice | undefined => {
   const check = 'Check that your application can write.';
   if (move && unused) return `${check} If it cannot, run it in ${move.to}.`;

@@ -11,12 +11,12 @@ import { lowerMinReplicas, minReplicas } from '../../shared/min-replicas.ts';
 const cause = `The cache has fewer replicas than ${minReplicas} requires`;
 
 /** A partitioned primary must not start accepting writes again while another Region takes over. */
-export const lowerFirst = (todo: Advice, [topic]: Page['about']): Advice =>
+export const addMinReplicasAdvice = (todo: Advice, [topic]: Page['about']): Advice =>
   topic.endsWith('TakesNoWrites')
     ? advice`${cause}. Lower that setting with the commands below. If that does not help: ${todo}`
     : advice`${todo} ${cause}. Unless another Region takes over, lower that setting with the commands below.`;
 
-export const loweringCommands = (region: Region): readonly PageCommand[] => [
+export const minReplicasCommands = (region: Region): readonly PageCommand[] => [
   {
     why: 'To find the parameter group (change the Region if the cache has no cluster there)',
     command: aws(

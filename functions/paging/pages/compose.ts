@@ -1,12 +1,12 @@
-import { type Advice, advice, partsOf } from '../../contract/advice.ts';
+import { type Advice, advice, adviceParts } from '../../contract/advice.ts';
 import { isObserved } from '../../contract/availability.ts';
 import type { Config } from '../../contract/config.ts';
 import type { PageCommand } from '../../contract/message.ts';
 import type { Page } from '../../contract/page.ts';
 import { protectedCaches } from '../../contract/protected-caches.ts';
-import { onDenial } from '../../shared/denial.ts';
-import { isStillPaused, leadOf } from '../lead/lead.ts';
-import { lowerFirst, loweringCommands } from '../lead/too-few-replicas.ts';
+import { denialLines } from '../../shared/denial.ts';
+import { buildLead, isStillPaused } from '../lead/lead.ts';
+import { addMinReplicasAdvice, minReplicasCommands } from '../lead/too-few-replicas.ts';
 
 export type Caches = Pick<Config, 'datastores' | 'backups'>;
 
@@ -24,7 +24,7 @@ export interface ComposedPage extends Page {
 export const composePage = (page: Page, config: Caches): ComposedPage => {
   const { kind, datastore, region, about, details = [], commands = [] } = page;
   const [, cache] = protectedCaches(config).find(([name]) => name === datastore) ?? [];
-  const lead = leadOf({ ...page, todos: page.todo === undefined ? [] : [page.todo] }, cache);
+  const lead = buildLead({ ...page, todos: page.todo === undefined ? [] : [page.todo] }, cache);
   const { clients, line, todo } = lead;
   const { refusal = isObserved(clients) ? clients.refusal : undefined } = page;
   const lacksReplicas = kind !== 'over' && refusal === 'NOREPLICAS';
@@ -33,20 +33,22 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
     ...(isStillPaused(page) && { headline: page.headline ?? 'game day still pausing writes' }),
     clients,
     line,
-    denial: onDenial([...page.facts, ...details]),
-    todo: lacksReplicas ? lowerFirst(todo, about) : todo,
-    facts: [...lead.moreTodos, ...lead.warnings, ...warningsOfListed(page, config), ...page.facts, ...lead.notes],
-    commands: [...(lacksReplicas ? loweringCommands(region) : []), ...commands],
+    denial: denialLines([...page.facts, ...details]),
+    todo: lacksReplicas ? addMinReplicasAdvice(todo, about) : todo,
+    facts: [...lead.moreTodos, ...lead.warnings, ...listCacheWarnings(page, config), ...page.facts, ...lead.notes],
+    commands: [...(lacksReplicas ? minReplicasCommands(region) : []), ...commands],
   };
 };
 
 /**
  * Returns each warning about the page's caches once, prefixed with the cache names unless it applies to all of them.
  */
-const warningsOfListed = (page: Page, config: Caches): readonly Advice[] => {
+const listCacheWarnings = (page: Page, config: Caches): readonly Advice[] => {
   const listed = protectedCaches(config).filter(([name]) => page.caches?.includes(name));
-  const found = listed.flatMap(([name, cache]) => leadOf(page, cache).warnings.map((warning) => ({ name, warning })));
-  return [...Map.groupBy(found, ({ warning }) => JSON.stringify(partsOf(warning))).values()].flatMap((same) => {
+  const found = listed.flatMap(([name, cache]) =>
+    buildLead(page, cache).warnings.map((warning) => ({ name, warning })),
+  );
+  return [...Map.groupBy(found, ({ warning }) => JSON.stringify(adviceParts(warning))).values()].flatMap((same) => {
     const prefix = same.length < listed.length ? `${same.map(({ name }) => name).join(', ')}: ` : '';
     return same.slice(0, 1).map(({ warning }) => advice`${prefix}${warning}`);
   });

@@ -1,77 +1,95 @@
-import { advice, aws, stating } from '../../contract/advice.ts';
+import { advice, aws, withStatement } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { Cooldown } from '../../contract/page.ts';
-import { isLate } from '../../failover/outcome.ts';
+import { isPromotionLate } from '../../failover/outcome.ts';
 import type { Availability } from '../../health/availability.ts';
-import { detailAsAdvice, isDaily, nameOf, type Problem, rowOf, sectionOf, wakes } from '../../problems/problem.ts';
+import {
+  detailAsAdvice,
+  getAlertName,
+  getProblemDefinition,
+  getRunbookHeading,
+  isDaily,
+  opensIncident,
+  type Problem,
+} from '../../problems/problem.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
-import { refusalQuotedIn } from '../../shared/redis-errors.ts';
-import { rebuilding } from '../../shared/runbook-link.ts';
-import { ended } from '../../shared/sentence.ts';
-import { timeOf } from '../../shared/time.ts';
-import { executionArnOf } from '../../state/claim.ts';
-import type { Observation, Subject } from '../../state/observation.ts';
+import { findQuotedErrorCode } from '../../shared/redis-errors.ts';
+import { rebuildSection } from '../../shared/runbook-link.ts';
+import { withFullStop } from '../../shared/sentence.ts';
+import { formatTime } from '../../shared/time.ts';
+import { ownerExecutionArn } from '../../state/claim.ts';
+import type { DatastoreContext, Observation } from '../../state/observation.ts';
 import { statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { fillAgain, ignoreQuestion, rebuildLines, servedBy, tellOwners, unknownLoss } from './lines.ts';
+import {
+  ignoreApprovalRequest,
+  notifyDataOwners,
+  rebuildLines,
+  repopulateAdvice,
+  servedBy,
+  unknownLoss,
+} from './lines.ts';
 import type { Page } from './page.ts';
 import { acknowledgeCommand } from './run-outcome.ts';
 
-interface Place extends Pick<Page, 'region' | 'outage'> {
+interface PageContext extends Pick<Page, 'region' | 'outage'> {
   readonly datastore: string;
   readonly availability: Availability;
 }
 
 /** The page for a problem that only an operator can resolve. */
-export const differencePage = ({ availability, ...place }: Place, problem: Problem): Page => {
+export const differencePage = ({ availability, ...context }: PageContext, problem: Problem): Page => {
   const { reason, error, detail, details, requests } = problem;
-  const { summary, changed, explains, todo: usual } = rowOf(problem);
+  const { summary, changed, explains, todo: usual } = getProblemDefinition(problem);
   const { todo = usual } = problem;
   const isSeparated = reason === 'Separated';
-  const forDns = dnsTodo(availability.dns);
+  const dnsAdvice = dnsTodo(availability.dns);
   // Clients that cannot write take priority over a reminder, unless the reminder identifies the cause.
-  const isSecond = forDns !== undefined && isDaily(problem) && explains !== 'dns' && explains !== 'record';
-  const problemLine = `${isSecond ? 'Another problem' : 'Problem'}: ${summary}${error ? ` with ${error}` : ''}.`;
+  const isSecondary = dnsAdvice !== undefined && isDaily(problem) && explains !== 'dns' && explains !== 'record';
+  const problemLine = `${isSecondary ? 'Another problem' : 'Problem'}: ${summary}${error ? ` with ${error}` : ''}.`;
   return {
     kind: 'difference',
-    ...place,
+    ...context,
     headline: error ?? reason,
     clients: availability,
     summary: problemLine,
     // `availability` describes the published cache, not a primary that has yet to be published.
-    refusal: reason === 'TakesNoWrites' ? refusalQuotedIn(detail) : undefined,
-    todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
+    refusal: reason === 'TakesNoWrites' ? findQuotedErrorCode(detail) : undefined,
+    todo: ((isSecondary || reason === 'RecordNotChanged') && dnsAdvice) || todo,
     facts: [
-      detailAsAdvice({ reason, detail: ended(`${error ?? reason}: ${detail}`) }),
-      ...(isSecond ? [advice`To fix this problem: ${todo}`] : []),
+      detailAsAdvice({ reason, detail: withFullStop(`${error ?? reason}: ${detail}`) }),
+      ...(isSecondary ? [advice`To fix this problem: ${todo}`] : []),
       ...(changed === undefined ? [] : [changed]),
       ...(problem.facts ?? []),
     ],
-    details: isSeparated ? rebuildLines({ ...place, region: 'the separated Region' }) : details,
+    details: isSeparated ? rebuildLines({ ...context, region: 'the separated Region' }) : details,
     requests,
     commands: [
       ...(problem.commands ?? []),
       {
         why: 'To check the current state',
-        gdf: gdfCommand('status', place.datastore),
-        command: aws(`elasticache describe-global-replication-groups --show-member-info --region ${place.region}`),
+        gdf: gdfCommand('status', context.datastore),
+        command: aws(`elasticache describe-global-replication-groups --show-member-info --region ${context.region}`),
       },
     ],
-    about: [sectionOf(reason), ...(isSeparated ? [rebuilding] : [])],
-    opens: `DIFFERENCE/${nameOf(problem)}`,
-    wakes: wakes(problem),
+    about: [getRunbookHeading(reason), ...(isSeparated ? [rebuildSection] : [])],
+    opens: `DIFFERENCE/${getAlertName(problem)}`,
+    wakes: opensIncident(problem),
   };
 };
 
 /** The page for a journal that is up to date again after it was lost or restored from a backup. */
-export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'here'>, detail: string): Page => ({
+export const recoveredPage = (
+  { name, here: region }: Pick<DatastoreContext, 'name' | 'here'>,
+  detail: string,
+): Page => ({
   kind: 'over',
   datastore: name,
   region,
   headline: 'JournalBehind resolved',
   clients: servedBy(region),
-  facts: [ended(`JournalBehind: ${detail}`), `${region} has been republished with a new epoch.`],
+  facts: [withFullStop(`JournalBehind: ${detail}`), `${region} has been republished with a new epoch.`],
   about: ['JournalBehind'],
 });
 
@@ -90,32 +108,32 @@ export const finishedPage = (
   { kind, from, owner, calledAt, fence, epoch }: Intent,
   lostKeys?: string,
 ): Page => {
-  const mayHaveLost = kind === 'switchover' && (fence !== undefined || isLate(calledAt, readAt));
+  const mayHaveLost = kind === 'switchover' && (fence !== undefined || isPromotionLate(calledAt, readAt));
   const cooldown = { promotedAt: calledAt, cooldownSeconds: datastore.policy.cooldown };
   return {
     kind: kind === 'switchover' ? 'switchedOver' : 'failedOver',
     datastore: name,
     region,
     clients: servedBy(region, dns),
-    todo: lostKeys === undefined ? (dnsTodo(dns) ?? (mayHaveLost ? tellOwners : undefined)) : fillAgain,
+    todo: lostKeys === undefined ? (dnsTodo(dns) ?? (mayHaveLost ? notifyDataOwners : undefined)) : repopulateAdvice,
     move: { stage: 'done', from, to: region, cooldown: kind === 'switchover' ? undefined : cooldown },
     facts: [
-      stating(
+      withStatement(
         'RunEnded',
-        `The promotion was requested at ${timeOf(calledAt)}. The run ended early, so Reconcile completed the remaining steps.`,
+        `The promotion was requested at ${formatTime(calledAt)}. The run ended early, so Reconcile completed the remaining steps.`,
       ),
-      ...(lostKeys === undefined ? [] : [stating('AllLost', `The cache has lost its data: ${lostKeys}.`)]),
+      ...(lostKeys === undefined ? [] : [withStatement('AllLost', `The cache has lost its data: ${lostKeys}.`)]),
       ...(kind === 'switchover'
         ? [
             advice`Writes that ${from} acknowledged after about ${statedTime('LostSince', fence?.raisedAt ?? calledAt)} may be lost.`,
             ...(fence ? ['The write pause ended within 15 s of the end of that run.'] : []),
           ]
         : [
-            stating(
+            withStatement(
               'LossOpen',
               `Acknowledged writes that had not replicated from ${from} may be lost. The number is unknown.`,
             ),
-            ignoreQuestion,
+            ignoreApprovalRequest,
           ]),
     ],
     commands:
@@ -128,7 +146,7 @@ export const finishedPage = (
             },
           ]
         : [],
-    execution: executionArnOf(owner),
+    execution: ownerExecutionArn(owner),
     about: ['After it is over'],
     wakes: mayHaveLost,
   };
@@ -136,25 +154,25 @@ export const finishedPage = (
 
 /** The page for a Region that was promoted outside the orchestrator and then published by `Reconcile`. */
 export const adoptedPage = (
-  { availability, ...place }: Place,
+  { availability, ...context }: PageContext,
   { epoch, ...cooldown }: Cooldown & { readonly epoch: Epoch },
 ): Page => {
   const { promotedAt } = cooldown;
   return {
     kind: 'adopted',
-    ...place,
+    ...context,
     headline: 'the primary was moved',
     clients: availability,
     todo:
       dnsTodo(availability.dns) ??
       'If you did not move the primary, find out who did. If the change was intended, end the cooldown.',
-    move: { stage: 'done', to: place.region, cooldown },
+    move: { stage: 'done', to: context.region, cooldown },
     facts: [
       unknownLoss,
-      `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Until then, its parameter pointed clients to the old primary.`,
-      `Reconcile has no record of a run that promoted ${place.region}.`,
+      `Reconcile published ${context.region} at ${formatTime(promotedAt)}. Until then, its parameter pointed clients to the old primary.`,
+      `Reconcile has no record of a run that promoted ${context.region}.`,
     ],
-    commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...place, epoch, promotedAt }) }],
+    commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...context, epoch, promotedAt }) }],
     about: ['CoolingDown'],
   };
 };
@@ -163,7 +181,11 @@ export const adoptedPage = (
  * The page for a run that failed while clients could write, once no change is in progress. The run may have failed
  * after its promotion.
  */
-export const runFailedPage = ({ failure, availability, ...facts }: Place & { readonly failure: string }): Page => ({
+export const runFailedPage = ({
+  failure,
+  availability,
+  ...facts
+}: PageContext & { readonly failure: string }): Page => ({
   kind: 'over',
   ...facts,
   headline: `writable after ${failure}`,

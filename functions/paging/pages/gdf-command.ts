@@ -7,25 +7,25 @@ type Input = Readonly<Record<string, unknown>>;
 
 /** Builds a gdf command line: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
 export const gdfCommand = (command: string, name: string, options: Input = {}): Advice =>
-  gdf([command, shellWord(name), ...optionsOf(options)].join(' '));
+  gdf([command, shellWord(name), ...toGdfArguments(options)].join(' '));
 
 /** Converts options to gdf command-line arguments. */
-export const optionsOf = (options: Input): readonly string[] => Object.entries(options).flatMap(optionOf);
+export const toGdfArguments = (options: Input): readonly string[] => Object.entries(options).flatMap(formatOption);
 
 /** Returns the gdf command that starts the same execution as a request. */
-export const commandOf = ({ region, machine, input }: Omit<PageRequest, 'why'>): Advice => {
+export const toGdfCommand = ({ region, machine, input }: Omit<PageRequest, 'why'>): Advice => {
   const { datastore, cache, mode, dryRun, fence, requestedBy: by, ...rest } = input;
   const command = machine ?? (mode === 'switchover' ? mode : names.stateMachine);
   const options = { region, dryRun: dryRun ?? mode === 'dry-run', ...rest, noFence: fence === false, by };
   return gdfCommand(command, String(cache ?? datastore), options);
 };
 
-const optionOf = ([name, value]: [string, unknown]): readonly string[] => {
+const formatOption = ([name, value]: [string, unknown]): readonly string[] => {
   const flag = `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
   const words = [value].flat().filter((each) => each !== undefined && each !== false);
   if (words.length === 0) return [];
-  return value === true ? [flag] : [flag, shellWord(words.map(textOf).join())];
+  return value === true ? [flag] : [flag, shellWord(words.map(formatValue).join())];
 };
 
 /** A rejected request can contain a value of any type. */
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
+const formatValue = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));

@@ -1,19 +1,19 @@
 import type { StepCode } from '../../advice/step.ts';
-import { type Advice, advice, aws, joined, machineName, quoted, stating } from '../../contract/advice.ts';
+import { type Advice, advice, aws, joined, machineName, quoted, withStatement } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { DnsClients } from '../../contract/dns-clients.ts';
-import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
+import type { Confirmation, Evidence, GuardViolation } from '../../contract/evidence.ts';
 import type { PageRequest, Terms } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
-import type { Move } from '../../contract/page.ts';
+import type { PageMove } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
-import { isShardLost, verdictOf } from '../../decision/confirmations.ts';
-import { isOverestimate, keysGone, reportedLoss } from '../../decision/data-loss.ts';
+import { getSourceVerdict, isShardLost } from '../../decision/confirmations.ts';
+import { findKeyLossFault, isOverestimate, reportedLoss } from '../../decision/data-loss.ts';
 import { overrideLosesData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
-import { ended, sentenceOf } from '../../shared/sentence.ts';
-import { inSeconds } from '../../shared/time.ts';
+import { toSentence, withFullStop } from '../../shared/sentence.ts';
+import { formatUpperBound } from '../../shared/time.ts';
 import { statedTime } from './figures.ts';
 
 /** The availability of a Region that was just published, after a test write passed on every shard. */
@@ -25,8 +25,8 @@ export const servedBy = (region: Region, dns?: DnsClients): Availability => ({
 });
 
 /** Formats a guard and its reason as one line. */
-export const guardLine = ({ guard, reason }: Objection): Advice => {
-  const line = ended(`${guard}: ${reason}`);
+export const guardLine = ({ guard, reason }: GuardViolation): Advice => {
+  const line = withFullStop(`${guard}: ${reason}`);
   return guard === 'AutomationOff' ? quoted(line) : line;
 };
 
@@ -43,56 +43,62 @@ export const evidenceLines = (evidence: Evidence): string[] => {
     ...(target.faults.length > 0 ? [`The cluster in ${here} is not ready: ${target.faults.join('; ')}`] : []),
     `Replication from ${primary}: ${data.verdict === 'unknown' ? `unknown (${data.detail})` : data.detail}`,
     ...confirmations.map((each) => confirmationLine(each, primary)),
-  ].map(ended);
+  ].map(withFullStop);
 };
 
 export const roleLines = ({ here, roles }: Evidence): string[] => [
   roles.primary === undefined
     ? `${here} cannot determine which Region is the primary.`
     : `${here} reports ${roles.primary === here ? 'itself' : roles.primary} as the primary.`,
-  ...roles.disagree.map((text) => ended(`However, ${text}`)),
+  ...roles.disagree.map((text) => withFullStop(`However, ${text}`)),
 ];
 
 const confirmationLine = ({ by, verdict, code, detail }: Confirmation, primary: string): string => {
   if (by === 'primaryApi') return `ElastiCache API in ${primary}: ${detail}`;
   if (by === 'clientView') return `Client alarm: ${detail}`;
-  if (code === 'FailsThere') return `${sentenceOf(detail)} This does not count as a confirmation`;
+  if (code === 'FailsThere') return `${toSentence(detail)} This does not count as a confirmation`;
   return `Test write: ${{ down: `failed (${detail})`, up: detail, unknown: `no result (${detail})` }[verdict]}`;
 };
 
 /** Describes the data that a promotion would lose now. */
 export const lossLines = (evidence: Evidence): Advice[] => {
   const { here, target } = evidence;
-  const gone = keysGone(target);
+  const gone = findKeyLossFault(target);
   if (gone !== undefined)
-    return [stating('AllLost', `Expected loss: everything that is missing in ${here}, including older data: ${gone}.`)];
+    return [
+      withStatement('AllLost', `Expected loss: everything that is missing in ${here}, including older data: ${gone}.`),
+    ];
   return [
     joined(
-      [stating('LossOpen', `Expected loss: ${lossOf(evidence)}.`), ...arrivedLines(here, target.recoveryPoint)],
+      [
+        withStatement('LossOpen', `Expected loss: ${describeLoss(evidence)}.`),
+        ...recoveryPointLines(here, target.recoveryPoint),
+      ],
       ' ',
     ),
     ...overestimateLines(isOverestimate(evidence)),
   ];
 };
 
-const lossOf = (evidence: Evidence): string => {
+const describeLoss = (evidence: Evidence): string => {
   const reported = reportedLoss(evidence);
-  if (reported !== undefined) return `about ${inSeconds(reported)} of writes`;
+  if (reported !== undefined) return `about ${formatUpperBound(reported)} of writes`;
   const { here, target } = evidence;
   if (target.recoveryPoint === undefined)
     return `unknown, because ${here} cannot determine which writes have replicated`;
-  const mayTakeWrites = target.lossBoundMs !== undefined && !failsThere(evidence);
-  return mayTakeWrites ? 'unknown, because the primary may still be accepting writes' : 'unknown';
+  const mayAcceptWrites = target.lossBoundMs !== undefined && !failsInPrimaryRegion(evidence);
+  return mayAcceptWrites ? 'unknown, because the primary may still be accepting writes' : 'unknown';
 };
 
 /** Whether a test write fails in the primary's own Region. */
-const failsThere = ({ confirmations }: Evidence): boolean => confirmations.some(({ code }) => code === 'FailsThere');
+const failsInPrimaryRegion = ({ confirmations }: Evidence): boolean =>
+  confirmations.some(({ code }) => code === 'FailsThere');
 
 /**
  * States what the recovery point proves. Those writes are not necessarily safe, because a secondary also replicates an
  * emptied primary.
  */
-export const arrivedLines = (region: Region, recoveryPoint: number | string | undefined): Advice[] =>
+export const recoveryPointLines = (region: Region, recoveryPoint: number | string | undefined): Advice[] =>
   recoveryPoint === undefined
     ? []
     : [advice`All writes before ${statedTime('ArrivedBefore', recoveryPoint)} have reached ${region}.`];
@@ -101,7 +107,7 @@ export const arrivedLines = (region: Region, recoveryPoint: number | string | un
 export const overestimateLines = (isAssumed: boolean | undefined): Advice[] =>
   isAssumed
     ? [
-        stating(
+        withStatement(
           'Overestimate',
           'The actual loss may be much smaller, because the estimate includes a period in which the primary was not observed.',
         ),
@@ -117,23 +123,23 @@ export const changeHeadline = ({ change }: Evidence): string | undefined => {
   return change?.status === 'modifying' ? 'change in progress' : undefined;
 };
 
-export const fillAgain = 'The cache came back empty. Repopulate it.';
+export const repopulateAdvice = 'The cache came back empty. Repopulate it.';
 
-export const ignoreQuestion = 'Ignore any open approval request.';
+export const ignoreApprovalRequest = 'Ignore any open approval request.';
 
 /** Replacement nodes start empty, and a secondary replicates its primary even if the primary is empty. */
-export const comeBackEmpty = (region: Region, copier = 'the other Regions'): string =>
-  `Warning: new nodes in ${region} start empty, and ${copier} will replicate the empty cache.`;
+export const emptyNodesWarning = (region: Region, secondaries = 'the other Regions'): string =>
+  `Warning: new nodes in ${region} start empty, and ${secondaries} will replicate the empty cache.`;
 
 /**
  * Whether replication has stopped without any evidence that the primary itself has failed, from a witness, a client
  * alarm or a test write in its Region.
  */
-export const mayBeOnlyCutOff = (evidence: Evidence): boolean =>
+export const mayBePartition = (evidence: Evidence): boolean =>
   evidence.dataArriving.verdict === 'stopped' &&
-  !failsThere(evidence) &&
-  verdictOf(evidence, 'primaryApi') !== 'down' &&
-  verdictOf(evidence, 'clientView') !== 'down';
+  !failsInPrimaryRegion(evidence) &&
+  getSourceVerdict(evidence, 'primaryApi') !== 'down' &&
+  getSourceVerdict(evidence, 'clientView') !== 'down';
 
 /**
  * Describes the risks when replication has stopped or a shard is lost but the primary Region may still respond. In a
@@ -146,10 +152,10 @@ export const riskLines = (evidence: Evidence): string[] => {
     return [
       `Risk of waiting: if all nodes of a shard in ${primary} are replaced, they will start empty and ${here} will replicate the empty shard.`,
     ];
-  if (dataArriving.verdict !== 'stopped' || verdictOf(evidence, 'primaryApi') === 'down') return [];
-  const mayHoldLastCopy = verdictOf(evidence, 'ownReach') !== 'up' && target.faults.length === 0;
+  if (dataArriving.verdict !== 'stopped' || getSourceVerdict(evidence, 'primaryApi') === 'down') return [];
+  const mayHoldLastCopy = getSourceVerdict(evidence, 'ownReach') !== 'up' && target.faults.length === 0;
   return [
-    ...(mayBeOnlyCutOff(evidence)
+    ...(mayBePartition(evidence)
       ? [
           `Risk of failing over: if this is only a network partition, clients in ${primary} are still writing, and those writes will be lost.`,
         ]
@@ -163,18 +169,18 @@ export const riskLines = (evidence: Evidence): string[] => {
 };
 
 /** Returns the cutover that promoting this Region would cause, or undefined if it is not a secondary. */
-export const moveOf = (stage: Move['stage'], evidence: Evidence | undefined): Move | undefined => {
+export const getPromotionMove = (stage: PageMove['stage'], evidence: Evidence | undefined): PageMove | undefined => {
   if (evidence?.roles.here !== 'SECONDARY') return undefined;
-  const origin = verdictOf(evidence, 'primaryApi') === 'down' ? 'lost' : undefined;
+  const origin = getSourceVerdict(evidence, 'primaryApi') === 'down' ? 'lost' : undefined;
   return { stage, from: evidence.roles.primary, to: evidence.here, origin };
 };
 
 /** Returns the error code with which the primary rejected a test write. */
-export const refusalIn = (evidence: Evidence | undefined): string | undefined =>
+export const findWriteRefusal = (evidence: Evidence | undefined): string | undefined =>
   evidence?.confirmations.find(({ refusal }) => refusal)?.refusal;
 
 /** The data loss statement for a promotion that no run measured, such as one made in the console. */
-export const unknownLoss: Advice = stating(
+export const unknownLoss: Advice = withStatement(
   'LossOpen',
   'Acknowledged writes that had not replicated from the old primary may be lost. The number is unknown.',
 );
@@ -191,7 +197,7 @@ export const rebuildLines = ({ datastore, region }: { datastore: string; region:
 /** The AWS CLI command that separates a Region's member without the orchestrator. */
 export const separationCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>
   aws(
-    `elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${groupIdIn({ replicationGroups }, region)}`,
+    `elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${getReplicationGroupId({ replicationGroups }, region)}`,
   );
 
 /**
@@ -233,7 +239,7 @@ interface OverrideContext {
   readonly evidence?: Evidence | undefined;
 }
 
-export const tellOwners = stating(
+export const notifyDataOwners = withStatement(
   'MayLose',
   'Notify the data owners that writes may have been lost. See the details below.',
 );

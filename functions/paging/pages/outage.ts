@@ -1,21 +1,28 @@
-import { wordsOf } from '../../advice/words.ts';
-import { type Advice, advice, gdf, joined, machineName, stating } from '../../contract/advice.ts';
+import { describeStep } from '../../advice/step-text.ts';
+import { type Advice, advice, gdf, joined, machineName, withStatement } from '../../contract/advice.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
-import { type Availability, whoCanWrite } from '../../health/availability.ts';
-import { signsOf } from '../../health/signs.ts';
-import { rebuild } from '../../problems/catalogue.ts';
+import { type Availability, evaluateAvailability } from '../../health/availability.ts';
+import { signalsFromEvidence } from '../../health/signals.ts';
+import { rebuildAdvice } from '../../problems/catalogue.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
-import { rebuilding } from '../../shared/runbook-link.ts';
-import { durationOf, timeOf } from '../../shared/time.ts';
-import { whatToAnswer } from './approval.ts';
+import { rebuildSection } from '../../shared/runbook-link.ts';
+import { formatDuration, formatTime } from '../../shared/time.ts';
+import { describeApprovalDecision } from './approval.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { consoleAnswers } from './in-console.ts';
-import { evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines, refusalIn } from './lines.ts';
+import { consoleApprovalCommands } from './in-console.ts';
+import {
+  evidenceLines,
+  findWriteRefusal,
+  ignoreApprovalRequest,
+  lossLines,
+  rebuildLines,
+  repopulateAdvice,
+} from './lines.ts';
 import type { Page } from './page.ts';
 
 /** The outage that a page is about. */
@@ -26,7 +33,7 @@ export interface OutageFacts {
 }
 
 /** The page for an outage that is being handled: ElastiCache was asked to promote this Region. */
-export const beganPage = (
+export const outageBeganPage = (
   facts: OutageFacts & { readonly evidence: Evidence; readonly calledAt: string; readonly promotionSeconds: number },
 ): Page => {
   const { datastore, region, outage, evidence, calledAt, promotionSeconds } = facts;
@@ -37,10 +44,10 @@ export const beganPage = (
     region,
     outage,
     headline: `${region} taking over`,
-    clients: whoCanWrite(signsOf(evidence)),
-    refusal: refusalIn(evidence),
+    clients: evaluateAvailability(signalsFromEvidence(evidence)),
+    refusal: findWriteRefusal(evidence),
     todo: advice`Stand by: ${region} is taking over. If you do not receive another page within ${minutes} min, run ${gdf('status')}.`,
-    facts: [...lossLines(evidence), `The promotion of ${region} was requested at ${timeOf(calledAt)}.`],
+    facts: [...lossLines(evidence), `The promotion of ${region} was requested at ${formatTime(calledAt)}.`],
     details: evidenceLines(evidence),
     about: ['primary-down'],
   };
@@ -55,7 +62,7 @@ export const pausedPage = ({
   ...outage,
   headline: 'game day',
   clients: availability,
-  todo: wordsOf({ code: 'FollowGameDay' }),
+  todo: describeStep({ code: 'FollowGameDay' }),
   facts: [],
   about: ['Game days'],
 });
@@ -73,13 +80,13 @@ export const reminderPage = (
     outage,
     headline: 'still open',
     clients: availability,
-    todo: whatToAnswer(question),
+    todo: describeApprovalDecision(question),
     move: { stage: 'offered', to: region },
     facts: [
-      `See the page sent at ${timeOf(question.askedAt)} for the evidence and for commands that work without gdf.`,
+      `See the page sent at ${formatTime(question.askedAt)} for the evidence and for commands that work without gdf.`,
     ],
     commands: [
-      ...(approveInConsole ? consoleAnswers(question) : []),
+      ...(approveInConsole ? consoleApprovalCommands(question) : []),
       { why: 'To review the request and respond', command: gdfCommand('approve', datastore, { region }) },
     ],
     about: ['A request for approval'],
@@ -91,7 +98,7 @@ export const reminderPage = (
  * The page for an outage that ended without a run reporting why. `moved` is the Region that was published as the
  * primary during the outage.
  */
-export const overPage = (
+export const outageEndedPage = (
   facts: OutageFacts & {
     readonly availability: Availability;
     readonly until: string;
@@ -105,9 +112,11 @@ export const overPage = (
   const { datastore, region, outage, availability, until, remaining = [], moved, emptied } = facts;
   // Another difference may hide the separation reminder, so this page includes the rebuild steps.
   const isSeparated = remaining.includes('Separated');
-  const [todo, ...more] = [emptied && fillAgain, isSeparated && rebuild, dnsTodo(availability.dns)].flatMap(
-    (each) => each || [],
-  );
+  const [todo, ...more] = [
+    emptied && repopulateAdvice,
+    isSeparated && rebuildAdvice,
+    dnsTodo(availability.dns),
+  ].flatMap((each) => each || []);
   return {
     kind: 'over',
     datastore,
@@ -120,23 +129,23 @@ export const overPage = (
     move: moved && { stage: 'done', to: moved.to },
     facts: [
       ...more,
-      `Health checks in ${region} have been passing since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after the outage was first detected.`,
+      `Health checks in ${region} have been passing since ${formatTime(until)}, ${formatDuration(Date.parse(until) - Date.parse(outage))} after the outage was first detected.`,
       ...(moved
         ? [
             `The latest parameter points to ${moved.to}.`,
             joined(
               [
-                stating('Moved', `The last failover or manual promotion was at ${timeOf(moved.at)}.`),
-                stating('MayLose', 'Writes that had not replicated by then may be lost.'),
+                withStatement('Moved', `The last failover or manual promotion was at ${formatTime(moved.at)}.`),
+                withStatement('MayLose', 'Writes that had not replicated by then may be lost.'),
               ],
               ' ',
             ),
           ]
         : []),
-      ignoreQuestion,
+      ignoreApprovalRequest,
     ],
     details: isSeparated ? rebuildLines({ datastore, region: 'the separated Region' }) : [],
-    about: ['After it is over', ...(isSeparated ? [rebuilding] : [])],
+    about: ['After it is over', ...(isSeparated ? [rebuildSection] : [])],
   };
 };
 
@@ -155,7 +164,7 @@ export const emptiedPage = (
      */
     readonly isFlush?: boolean;
     readonly isCauseOpen?: boolean;
-    readonly backups?: Backups | undefined;
+    readonly backups?: AffectedBackups | undefined;
   },
 ): Page => {
   const { datastore, region, availability, at, shards, of, isFlush, isCauseOpen, backups } = facts;
@@ -163,62 +172,62 @@ export const emptiedPage = (
     shards.length < of
       ? [`${shards.length} of ${of} shards`, `shard ${shards.join(', ')}`]
       : ['the cache', 'the cache'];
-  const gone = `The check at ${timeOf(at)} found that all keys were gone from ${where}.`;
+  const gone = `The check at ${formatTime(at)} found that all keys were gone from ${where}.`;
   const how = isCauseOpen ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'came back empty';
-  const wayBack = backups && wayBackTo(backups, facts);
+  const rollback = backups && buildRollbackAdvice(backups, facts);
   return {
     kind: 'emptied',
     datastore,
     region,
     headline: `${what} ${how}`,
     clients: availability,
-    todo: wayBack
-      ? wayBack.todo
+    todo: rollback
+      ? rollback.todo
       : isFlush
         ? 'Find out what deleted the keys, unless your application flushes the cache intentionally.'
         : 'Repopulate the cache, unless it was emptied intentionally.',
     facts: [
       isFlush || isCauseOpen
-        ? withCause(`The check at ${timeOf(at)} found that ${where} had lost keys.`, isCauseOpen)
+        ? withCause(`The check at ${formatTime(at)} found that ${where} had lost keys.`, isCauseOpen)
         : shards.length < of
           ? gone
-          : stating('AllLost', gone),
+          : withStatement('AllLost', gone),
       ...(backups?.name === datastore
         ? []
         : ['The loss replicates to the other Regions, so a failover will not recover the keys.']),
-      ...(wayBack?.facts ?? []),
+      ...(rollback?.facts ?? []),
     ],
-    requests: wayBack?.requests,
-    about: ['An emptied cache', ...(wayBack ? ['Go back to an earlier backup'] : [])],
+    requests: rollback?.requests,
+    about: ['An emptied cache', ...(rollback ? ['Go back to an earlier backup'] : [])],
     wakes: !isFlush,
     occasion: new Date(at).toISOString(),
   };
 };
 
 const withCause = (found: string, isCauseOpen: boolean | undefined): Advice =>
-  isCauseOpen ? stating('CauseOpen', `${found} The cause is unknown.`) : `${found} No node has restarted.`;
+  isCauseOpen ? withStatement('CauseOpen', `${found} The cause is unknown.`) : `${found} No node has restarted.`;
 
 /**
  * The backups that a key loss makes suspect. A datastore's backups are configured under a different name from the
  * datastore.
  */
-export interface Backups {
+export interface AffectedBackups {
   readonly name: string;
   readonly cache: BackedUpCache;
   /** The Region that currently creates the backups. */
   readonly maker: Region;
 }
 
-const wayBackTo = (
-  { name, cache, maker }: Backups,
+const buildRollbackAdvice = (
+  { name, cache, maker }: AffectedBackups,
   { datastore, isFlush }: { readonly datastore: string; readonly isFlush?: boolean },
 ): Pick<Page, 'todo' | 'facts' | 'requests'> => {
   const isCopy = name !== datastore;
-  const way = isCopy
+  const remedy = isCopy
     ? 'copy them from an earlier backup, as described in the runbook'
     : 'roll back to an earlier backup';
   return {
-    todo: `If you need the keys, ${way}. Otherwise, accept the loss.`,
+    todo: `If you need the keys, ${remedy}. Otherwise, accept the loss.`,
     facts: [
       'The last good backup is retained. Later backups are marked as suspect until you decide, even if the cache fills up again.',
       advice`To list the backups, run: ${gdfCommand('backups', name)}`,
@@ -245,7 +254,7 @@ const wayBackTo = (
  * The page for an old primary Region that has rejoined as a secondary. Only that Region can tell whether replication
  * works.
  */
-export const followsPage = (
+export const regionRejoinedPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     /** Undefined if that Region was replaced in an outage before the recorded one. */
     readonly outage: string | undefined;
@@ -263,7 +272,7 @@ export const followsPage = (
     clients: availability,
     todo:
       dnsTodo(availability.dns) ??
-      stating('RestartClients', `Restart any application that still uses the cache in ${old}.`),
+      withStatement('RestartClients', `Restart any application that still uses the cache in ${old}.`),
     move: { stage: 'done', from: old, to: region },
     facts: [
       `Writes that existed only in ${old} are lost, including any that it accepted after the failover.`,

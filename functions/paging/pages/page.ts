@@ -7,42 +7,46 @@ import {
   print,
   runbookSection,
 } from '../../contract/advice.ts';
-import { executionNameOf } from '../../contract/execution-name.ts';
+import { parseExecutionName } from '../../contract/execution-name.ts';
 import type { Message, PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import { type Page, type PageKind, subjectPrefixes } from '../../contract/page.ts';
 import { plainLine } from '../../contract/plain-line.ts';
 import { executionLink, workflowsLink } from '../../shared/console-link.ts';
-import { minuteOf } from '../../shared/time.ts';
-import { executionArnOf } from '../../state/claim.ts';
-import { incidentsOf } from '../incidents.ts';
+import { formatMinute } from '../../shared/time.ts';
+import { ownerExecutionArn } from '../../state/claim.ts';
+import { getPageIncidents } from '../incidents.ts';
 import { type Caches, type ComposedPage, composePage } from './compose.ts';
-import { commandOf } from './gdf-command.ts';
+import { toGdfCommand } from './gdf-command.ts';
 
 export type { Message, Page, PageCommand, PageKind, PageRequest };
 
 /** Renders a page as text, together with its pager and chat variants. Pure. */
-export const renderPage = (given: Page, audience: Audience & Caches): Message => {
-  const page = composePage(given, audience);
+export const renderPage = (draft: Page, audience: Audience & Caches): Message => {
+  const page = composePage(draft, audience);
   const { kind, outage, headline, commands } = page;
-  const name = outage === undefined ? '' : `, outage at ${minuteOf(outage)}`;
+  const name = outage === undefined ? '' : `, outage at ${formatMinute(outage)}`;
   const word = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
-  const subject = `${word} ${topicOf(page)}${name}${headline === undefined ? '' : `: ${headline}`}`;
-  const links = linksOf(page);
+  const subject = `${word} ${formatResource(page)}${name}${headline === undefined ? '' : `: ${headline}`}`;
+  const links = listConsoleLinks(page);
   return {
     subject: subject.replace(/[^\x20-\x7e]+/g, ' ').slice(0, 100),
-    body: bodyOf(page, { audience, commands: commands.map((each) => commandLines(each, audience)), links }),
+    body: renderBody(page, { audience, commands: commands.map((each) => commandLines(each, audience)), links }),
     chat: {
-      body: bodyOf(page, { audience, commands: commands.map((each) => forChat(each, audience)), links: [] }),
+      body: renderBody(page, {
+        audience,
+        commands: commands.map((each) => chatCommandLines(each, audience)),
+        links: [],
+      }),
       links: [...commands.flatMap(({ link }) => link ?? []), ...links],
-      thread: threadOf(page),
+      thread: getThreadId(page),
     },
-    pager: incidentsOf(page),
+    pager: getPageIncidents(page),
   };
 };
 
 /** A page about several caches lists its Regions in the headline instead. */
-const topicOf = ({ datastore = 'a datastore', caches, region }: Page): string => {
+const formatResource = ({ datastore = 'a datastore', caches, region }: Page): string => {
   if (!caches) return `${datastore} in ${region}`;
   return caches.length > 1 ? `${caches.length} caches` : caches.join();
 };
@@ -61,7 +65,7 @@ interface Parts {
  * The body states who can write, then what to do, then the details. Reasons and causes come from users and other
  * services, so each line is sanitised to a single line without control characters.
  */
-const bodyOf = (page: ComposedPage, { audience, commands, links }: Parts): string => {
+const renderBody = (page: ComposedPage, { audience, commands, links }: Parts): string => {
   const { facts, details = [] } = page;
   const all = [...facts, ...details];
   const lead = [page.line, ...page.denial, page.todo];
@@ -91,10 +95,10 @@ const runbookLine = ({ about }: Page): Advice => advice`Runbook: ${joined(about.
  * Returns console links to the page's execution, and to the state machines in each other Region where the page suggests
  * a run.
  */
-const linksOf = ({ execution, region, requests = [] }: Page): readonly string[] => {
-  const own = execution && executionLink(executionArnOf(execution));
-  const others = new Set(requests.map((each) => each.region).filter((each) => !own || each !== region));
-  return [own, ...[...others].map(workflowsLink)].flatMap((link) => link || []);
+const listConsoleLinks = ({ execution, region, requests = [] }: Page): readonly string[] => {
+  const executionUrl = execution && executionLink(ownerExecutionArn(execution));
+  const others = new Set(requests.map((each) => each.region).filter((each) => !executionUrl || each !== region));
+  return [executionUrl, ...[...others].map(workflowsLink)].flatMap((link) => link || []);
 };
 
 /**
@@ -105,7 +109,7 @@ const requestLines = (request: PageRequest): readonly Advice[] => {
   const { why, region, machine = names.stateMachine, input } = request;
   return [
     `${why}:`,
-    commandOf(request),
+    toGdfCommand(request),
     advice`Without gdf, start an execution of the "${machineName(machine)}" state machine in ${region} with:`,
     JSON.stringify(input),
   ];
@@ -119,12 +123,12 @@ const commandLines = ({ why, gdf, command, link }: PageCommand, audience: Audien
 ];
 
 /** Everyone in a channel can read a chat message, so it never includes the task token. */
-const forChat = (each: PageCommand, audience: Audience): readonly Advice[] => {
+const chatCommandLines = (each: PageCommand, audience: Audience): readonly Advice[] => {
   if (!print(audience, each.command).includes('--task-token'))
     return commandLines({ ...each, link: undefined }, audience);
   return each.gdf === undefined ? [] : [advice`${each.why}:`, each.gdf];
 };
 
 /** Uses one thread per outage, or per run if there is no outage. */
-const threadOf = ({ datastore = 'unknown', outage, execution }: Page): string | undefined =>
-  outage === undefined ? execution && executionNameOf(execution) : `${datastore}-${outage}`;
+const getThreadId = ({ datastore = 'unknown', outage, execution }: Page): string | undefined =>
+  outage === undefined ? execution && parseExecutionName(execution) : `${datastore}-${outage}`;

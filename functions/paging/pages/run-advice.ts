@@ -1,7 +1,7 @@
-import type { Facts, Stopped } from '../../advice/facts.ts';
-import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
-import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
-import { failoverTarget, insteadOfFailover, nextStep } from '../../advice/next-step.ts';
+import type { Facts, StoppedRun } from '../../advice/facts.ts';
+import { factsFromAvailability } from '../../advice/facts-from-availability.ts';
+import { factsFromEvidence } from '../../advice/facts-from-evidence.ts';
+import { failoverTarget, findFailoverAlternative, nextStep } from '../../advice/next-step.ts';
 import type { Step } from '../../advice/step.ts';
 import type { ErrorCode } from '../../contract/error-code.ts';
 import type { Evidence } from '../../contract/evidence.ts';
@@ -12,16 +12,16 @@ import { overrideRequest } from './lines.ts';
 import type { PageRequest } from './page.ts';
 
 /** A run's outcome, with the code of the error that stopped the run before it changed anything. */
-type Ended = Outcome & { readonly stoppedBy: ErrorCode | undefined };
+type StoppedOutcome = Outcome & { readonly stoppedBy: ErrorCode | undefined };
 
-type Asked = Pick<Run, 'mode' | 'trigger'>;
+type RunRequest = Pick<Run, 'mode' | 'trigger'>;
 
-interface Known {
+interface Observations {
   readonly availability: Availability;
   readonly evidence: Evidence | undefined;
 }
 
-interface AfterStop {
+interface StopAdvice {
   readonly step: Step;
   /** The runs that an operator can start. */
   readonly requests: readonly PageRequest[];
@@ -30,24 +30,28 @@ interface AfterStop {
 export const toMoveAnyway = 'To move anyway (DNS clients will be unable to write until DNS is updated)';
 
 /** Returns the advice for a run that changed nothing. */
-export const adviceAfterStop = (outcome: Ended, run: Asked, { availability, evidence }: Known): AfterStop => {
-  const stopped = { region: outcome.region, request: requestOf(run), by: causeOf(outcome) };
+export const adviceAfterStop = (
+  outcome: StoppedOutcome,
+  run: RunRequest,
+  { availability, evidence }: Observations,
+): StopAdvice => {
+  const stopped = { region: outcome.region, request: getRequestKind(run), by: getStopCause(outcome) };
   // The run's evidence is obsolete if the journal has since recorded the end of the outage.
   const isCurrent = evidence !== undefined && !availability.isDnsUnknown;
-  const known = isCurrent
-    ? factsOfEvidence({ ...evidence, trigger: run.trigger }, { availability, beside: undefined })
-    : factsOfVerdict(availability, undefined);
-  const facts = { ...known, stopped };
+  const baseFacts = isCurrent
+    ? factsFromEvidence({ ...evidence, trigger: run.trigger }, { availability, beside: undefined })
+    : factsFromAvailability(availability, undefined);
+  const facts = { ...baseFacts, stopped };
   const step = nextStep(facts);
-  return { step, requests: requestsOf(outcome, { step, facts, evidence }) };
+  return { step, requests: listSuggestedRuns(outcome, { step, facts, evidence }) };
 };
 
-const requestOf = ({ mode, trigger }: Asked): Stopped['request'] => {
+const getRequestKind = ({ mode, trigger }: RunRequest): StoppedRun['request'] => {
   if (trigger === 'automatic') return 'automatic';
   return mode === 'switchover' ? 'switchover' : 'failover';
 };
 
-const causeOf = ({ heldBy, stoppedBy, objections }: Ended): Stopped['by'] => {
+const getStopCause = ({ heldBy, stoppedBy, objections }: StoppedOutcome): StoppedRun['by'] => {
   const has = (name: Guard): boolean => objections.some(({ guard }) => guard === name);
   if (heldBy === 'ClaimRefused') return 'otherRun';
   if (heldBy === 'ClaimLost' || stoppedBy === 'NoLongerNeeded') return 'overtaken';
@@ -58,15 +62,15 @@ const causeOf = ({ heldBy, stoppedBy, objections }: Ended): Stopped['by'] => {
   return has('DataStillArriving') ? 'arrivingData' : 'guard';
 };
 
-const requestsOf = (
-  { datastore, region, overrideWith, heldBy }: Ended,
-  { step, facts, evidence }: { step: Step; facts: Facts & { stopped: Stopped }; evidence: Evidence | undefined },
+const listSuggestedRuns = (
+  { datastore, region, overrideWith, heldBy }: StoppedOutcome,
+  { step, facts, evidence }: { step: Step; facts: Facts & { stopped: StoppedRun }; evidence: Evidence | undefined },
 ): readonly PageRequest[] => {
   const { request, by } = facts.stopped;
   const isOutage = failoverTarget(facts) !== undefined;
   if (step.code === 'Publish')
     return [{ why: `To point clients to ${region}`, purpose: 'PointClients', region, input: { datastore } }];
-  if (by === 'overtaken' || facts.leaving || (facts.standby && insteadOfFailover(facts))) return [];
+  if (by === 'overtaken' || facts.leaving || (facts.standby && findFailoverAlternative(facts))) return [];
   // Without evidence of an outage, the override is offered only to an operator who has just started this run.
   if (!isOutage && (request === 'automatic' || by === 'people')) return [];
   // The assessment's guards are out of date, so a run that overrides them would still be held.

@@ -1,22 +1,22 @@
-import { type Advice, advice, aws, gdf, runbookSection, stating } from '../../contract/advice.ts';
+import { type Advice, advice, aws, gdf, runbookSection, withStatement } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import { parseCause } from '../../contract/error-code.ts';
 import { type Intent, isPromotion } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
-import { type Availability, whoCanWrite } from '../../health/availability.ts';
-import { signsOf } from '../../health/signs.ts';
-import { type LaterChecks, signsAtClose } from '../../health/signs-at-close.ts';
+import { type Availability, evaluateAvailability } from '../../health/availability.ts';
+import { signalsFromEvidence } from '../../health/signals.ts';
+import { type LaterChecks, signalsAtClose } from '../../health/signals-at-close.ts';
 import { isDenial, isThrottled } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { describeCaught, provesSafeToRepeat } from '../../shared/errors.ts';
-import { refusalQuotedIn } from '../../shared/redis-errors.ts';
-import { anotherError } from '../../shared/runbook-link.ts';
-import { ended, sentenceOf } from '../../shared/sentence.ts';
-import { timeOf } from '../../shared/time.ts';
+import { findQuotedErrorCode } from '../../shared/redis-errors.ts';
+import { otherErrorSection } from '../../shared/runbook-link.ts';
+import { toSentence, withFullStop } from '../../shared/sentence.ts';
+import { formatTime } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { comeBackEmpty } from './lines.ts';
+import { emptyNodesWarning } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 
 interface HelpPageInput {
@@ -44,11 +44,11 @@ interface HelpPageInput {
 /** The page for a failed run: what was done, what was not done, and what to do next. */
 export const helpPage = (facts: HelpPageInput): Page => {
   const { region, execution, datastore, error, remedy, outage, state } = facts;
-  const isOver = wasOverBefore(facts);
+  const isOver = recoveredWithoutRun(facts);
   // A switchover moves a healthy primary, so outage advice would do harm.
   const isPlanned = state.run?.trigger === 'planned';
   const availability = availabilityAfter(facts);
-  const mustWait = wasDenied(facts) || isUnderWay(facts);
+  const mustWait = wasDenied(facts) || isInProgress(facts);
   return {
     kind: isOver ? 'over' : 'failed',
     datastore,
@@ -56,15 +56,15 @@ export const helpPage = (facts: HelpPageInput): Page => {
     outage,
     headline: isOver ? `a run ended with ${error.Error}` : error.Error,
     clients: availability,
-    refusal: refusalQuotedIn(describeCaught(error)),
-    todo: isOver ? undefined : whatToDo(facts, isPlanned),
-    move: moveOf(facts),
+    refusal: findQuotedErrorCode(describeCaught(error)),
+    todo: isOver ? undefined : getNextAction(facts, isPlanned),
+    move: getMove(facts),
     facts: [
-      ended(
-        `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed. ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : sentenceOf(describeCaught(error))}`,
+      withFullStop(
+        `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed. ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : toSentence(describeCaught(error))}`,
       ),
-      ...warning(facts),
-      ...done(facts),
+      ...emptyNodeWarnings(facts),
+      ...describeProgress(facts),
     ],
     // A denial message contains three ARNs, so it goes in the details.
     details: wasDenied(facts) ? [describeCaught(error)] : [],
@@ -87,9 +87,9 @@ export const helpPage = (facts: HelpPageInput): Page => {
                   input: { datastore },
                 },
           ],
-    commands: commandsOf(facts, { isNeeded: !isOver && !isPlanned }),
+    commands: listCommands(facts, { isNeeded: !isOver && !isPlanned }),
     execution,
-    about: [remedy === undefined ? anotherError : error.Error],
+    about: [remedy === undefined ? otherErrorSection : error.Error],
   };
 };
 
@@ -97,19 +97,19 @@ export const helpPage = (facts: HelpPageInput): Page => {
  * After a successful promotion, clients move as soon as this Region is published, unless another Region has replaced
  * it.
  */
-const moveOf = ({ region: to, error, intent }: HelpPageInput): Page['move'] => {
+const getMove = ({ region: to, error, intent }: HelpPageInput): Page['move'] => {
   if (error.Error === 'AnotherRegionPromoted' || !(hasMoved(error) || isVerified(intent))) return undefined;
   return { stage: typeof intent === 'object' && intent.publishedAt ? 'done' : 'offered', to };
 };
 
 /** `isNeeded` means that this Region may still have to take over. */
-const commandsOf = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
+const listCommands = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
   const { region, error, state, intent, byHand, lastResort } = facts;
   const read = aws(`elasticache describe-global-replication-groups --show-member-info --region ${region}`);
   const status = facts.datastore && gdfCommand('status', facts.datastore);
   const commands: PageCommand[] = [{ why: 'To check the current state', gdf: status, command: read }];
   if (!isNeeded) return commands;
-  if (byHand && !isUnderWay(facts) && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(intent)) {
+  if (byHand && !isInProgress(facts) && !wasRecordLost(facts) && !hasMoved(error) && !isVerified(intent)) {
     const why = wasDenied(facts)
       ? `To promote ${region} with your own credentials`
       : `Only if ${region} must take over and every run fails`;
@@ -122,7 +122,7 @@ const commandsOf = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boo
   return commands;
 };
 
-const whatToDo = (facts: HelpPageInput, isPlanned: boolean): Advice => {
+const getNextAction = (facts: HelpPageInput, isPlanned: boolean): Advice => {
   const { region, datastore, error, intent, remedy } = facts;
   // `gdf status` shows the roles only for a single datastore.
   const status = gdf(['status', datastore].join(' ').trim());
@@ -134,14 +134,14 @@ const whatToDo = (facts: HelpPageInput, isPlanned: boolean): Advice => {
     return advice`Run \`${status}\` to see where the primary is. Reconcile will publish it within minutes. If it did not move, you can retry the switchover.`;
   if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
     return `Repopulate the cache: ${region} has lost its data, and the loss replicates to the old primary. Reconcile is moving the clients to ${region}.`;
-  if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
+  if (wasRecordLost(facts) && error.Error === 'PromotionNotCalled')
     return advice`Wait until \`${status}\` shows ${region} as the primary. Then run the first command below, unless a page has reported the end of the outage.`;
-  if (isOnlyApiLate(error))
+  if (isOnlyApiLagging(error))
     return `Wait: ${region} is accepting writes, and Reconcile will publish it when ElastiCache reports the new roles. If clients cannot wait and no other Region has been promoted, point them to ${region} manually.`;
   return remedy ?? advice`Review the cause below and check the state with \`${gdf('status')}\`.`;
 };
 
-const isOnlyApiLate = (error: CaughtError): boolean =>
+const isOnlyApiLagging = (error: CaughtError): boolean =>
   error.Error === 'PromotionTimedOut' && parseCause(error).code === 'TakesWrites';
 
 /** Whether IAM denied the promotion call. */
@@ -149,11 +149,11 @@ const wasDenied = ({ error, state }: HelpPageInput): boolean =>
   error.Error === 'PromotionRefused' && isDenial(state.promotionError?.Error);
 
 /** Whether ElastiCache rejected or throttled the promotion call. */
-const wasRefused = ({ Error: name }: CaughtError): boolean =>
+const wasRejected = ({ Error: name }: CaughtError): boolean =>
   name === 'PromotionRefused' || name === 'PromotionThrottled';
 
 /** Whether ElastiCache has accepted the promotion call but not finished it. Another call would not help. */
-const isUnderWay = ({ error, state }: HelpPageInput): boolean =>
+const isInProgress = ({ error, state }: HelpPageInput): boolean =>
   error.Error === 'PromotionTimedOut' && state.promotion?.outcome === 'requested';
 
 /** Whether the promotion succeeded and the new primary failed afterwards. */
@@ -167,14 +167,14 @@ const isAdoption = (intent: HelpPageInput['intent']): boolean => intent !== 'unr
  * Whether the run made the promotion call but the journal has no record of it, because the record was lost, restored or
  * replaced.
  */
-const wasNoteLost = ({ intent, state }: HelpPageInput): boolean =>
+const wasRecordLost = ({ intent, state }: HelpPageInput): boolean =>
   intent === undefined && state.promotion?.outcome === 'requested';
 
 const isVerified = (intent: HelpPageInput['intent']): boolean =>
   intent !== undefined && intent !== 'unreadable' && intent.verifiedAt !== undefined;
 
 /** Whether clients recovered without this run, which did not promote any Region that accepts writes. */
-export const wasOverBefore = ({ servedSince, intent }: Pick<HelpPageInput, 'servedSince' | 'intent'>): boolean =>
+export const recoveredWithoutRun = ({ servedSince, intent }: Pick<HelpPageInput, 'servedSince' | 'intent'>): boolean =>
   servedSince !== undefined && (intent === undefined || (intent !== 'unreadable' && !intent.verifiedAt));
 
 /**
@@ -183,38 +183,40 @@ export const wasOverBefore = ({ servedSince, intent }: Pick<HelpPageInput, 'serv
  */
 const availabilityAfter = (facts: HelpPageInput): Availability => {
   const { region, intent, state, error, servedSince, now } = facts;
-  const over = wasOverBefore(facts) ? servedSince : undefined;
-  const noted = over !== undefined || intent === 'unreadable' ? undefined : intent;
-  if (noted?.verifiedAt && error.Error === 'AnotherRegionPromoted')
+  const recoveredAt = recoveredWithoutRun(facts) ? servedSince : undefined;
+  const recorded = recoveredAt !== undefined || intent === 'unreadable' ? undefined : intent;
+  if (recorded?.verifiedAt && error.Error === 'AnotherRegionPromoted')
     return { state: 'unknown', detail: `${region} accepted writes, but another Region is now the primary` };
-  if (noted?.verifiedAt)
+  if (recorded?.verifiedAt)
     return {
       state: 'unknown',
-      detail: noted.publishedAt
+      detail: recorded.publishedAt
         ? `${region} is the primary and is published, but the last check failed`
         : `${region} accepts writes but may not be published yet`,
     };
-  if (noted === undefined || !hasMoved(error)) {
-    const found = whoCanWrite(signsAtClose(state.assessment, { ...facts.later, servedSince: over, now }));
-    return over === undefined ? unlessCalled(found, facts) : found;
+  if (recorded === undefined || !hasMoved(error)) {
+    const found = evaluateAvailability(
+      signalsAtClose(state.assessment, { ...facts.later, servedSince: recoveredAt, now }),
+    );
+    return recoveredAt === undefined ? discountAfterPromotionCall(found, facts) : found;
   }
   const detail = `${region} is the primary but ${error.Error === 'PrimaryTakesNoWrites' ? 'does not accept writes' : 'was not published, because it has lost its keys'}`;
   // If this run did not promote the primary, the orchestrator's functions may simply be unable to reach it.
-  if (isAdoption(noted))
+  if (isAdoption(recorded))
     return { state: 'unknown', detail: `${region} is the primary, but no test write has succeeded` };
   // An old primary that was still available keeps accepting writes until it is demoted.
-  return state.assessment && whoCanWrite(signsOf(state.assessment.evidence)).state === 'unserved'
+  return state.assessment && evaluateAvailability(signalsFromEvidence(state.assessment.evidence)).state === 'unserved'
     ? { state: 'unserved', detail }
-    : { state: 'unknown', detail: `${detail}; ${noted.from} may still be accepting writes` };
+    : { state: 'unknown', detail: `${detail}; ${recorded.from} may still be accepting writes` };
 };
 
 /** Clients cannot write while the primary moves, so evidence from before the promotion call is out of date. */
-const unlessCalled = (found: Availability, facts: HelpPageInput): Availability => {
+const discountAfterPromotionCall = (found: Availability, facts: HelpPageInput): Availability => {
   const { intent } = facts;
   const mayMove =
     intent === 'unreadable' ||
-    wasNoteLost(facts) ||
-    (intent !== undefined && isPromotion(intent) && !wasRefused(facts.error));
+    wasRecordLost(facts) ||
+    (intent !== undefined && isPromotion(intent) && !wasRejected(facts.error));
   return found.state === 'served' && mayMove
     ? {
         state: 'unknown',
@@ -224,14 +226,17 @@ const unlessCalled = (found: Availability, facts: HelpPageInput): Availability =
 };
 
 /** Replacement nodes start empty, and a secondary replicates its primary even if the primary is empty. */
-const warning = ({ error, intent, region, state }: HelpPageInput): string[] => {
+const emptyNodeWarnings = ({ error, intent, region, state }: HelpPageInput): string[] => {
   // After a switchover, the old primary is healthy and has already replicated the empty cache.
   const isCopied = state.run?.trigger === 'planned' && error.Error === 'PrimaryCameBackEmpty';
   if (!hasMoved(error) || isCopied) return [];
   if (isAdoption(intent))
-    return [comeBackEmpty(region), 'If another Region has the data, fail over to it before you replace nodes.'];
+    return [emptyNodesWarning(region), 'If another Region has the data, fail over to it before you replace nodes.'];
   const from = intent !== undefined && intent !== 'unreadable' ? intent.from : 'the old primary';
-  return [comeBackEmpty(region, from), `If only ${from} has the data, save it from there before you replace nodes.`];
+  return [
+    emptyNodesWarning(region, from),
+    `If only ${from} has the data, save it from there before you replace nodes.`,
+  ];
 };
 
 /**
@@ -256,23 +261,23 @@ const mayNeedSeparation = (
  */
 export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>
   aws(
-    `elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${groupIdIn({ replicationGroups }, region)}`,
+    `elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${getReplicationGroupId({ replicationGroups }, region)}`,
   );
 
-const becameOf = ({ error, intent, state }: HelpPageInput): Advice => {
-  if (hasMoved(error) || isVerified(intent)) return stating('Moved', 'succeeded');
-  if (wasRefused(error)) return 'had no effect';
+const describeCallResult = ({ error, intent, state }: HelpPageInput): Advice => {
+  if (hasMoved(error) || isVerified(intent)) return withStatement('Moved', 'succeeded');
+  if (wasRejected(error)) return 'had no effect';
   return state.promotion ? 'was accepted' : 'may or may not have been sent';
 };
 
 const dnsOutcomes = { changed: 'changed', 'already-so': 'already correct', 'not-configured': 'not configured' };
 
-const done = (facts: HelpPageInput): Advice[] => {
+const describeProgress = (facts: HelpPageInput): Advice[] => {
   const { region, intent, state } = facts;
   if (intent === 'unreadable') return ['The journal cannot be read, so a promotion may have been requested.'];
-  if (state.promotion && wasNoteLost(facts))
+  if (state.promotion && wasRecordLost(facts))
     return [
-      `ElastiCache accepted the promotion of ${region} at ${timeOf(state.promotion.calledAt)}.`,
+      `ElastiCache accepted the promotion of ${region} at ${formatTime(state.promotion.calledAt)}.`,
       'The journal has lost its record of that call, so the result is unknown.',
     ];
   if (!intent) return ['This run did not promote or publish anything.'];
@@ -280,16 +285,16 @@ const done = (facts: HelpPageInput): Advice[] => {
   const [parameters, dns] = state.publication ?? [];
   const unpublished = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not changed';
   const epoch = `epoch ${formatEpoch(intent.epoch)}`;
-  const unverified = isOnlyApiLate(facts.error) ? 'passed' : 'none has passed yet';
+  const unverified = isOnlyApiLagging(facts.error) ? 'passed' : 'none has passed yet';
   return [
     intent.kind === 'adopt'
       ? `${to} was already the primary. This run used ${epoch}.`
-      : advice`Promotion of ${to}: the call at ${timeOf(calledAt)} ${becameOf(facts)} (${epoch}).`,
+      : advice`Promotion of ${to}: the call at ${formatTime(calledAt)} ${describeCallResult(facts)} (${epoch}).`,
     ...(separateCalledAt
-      ? [`Separation of ${to}: the call at ${timeOf(separateCalledAt)} may or may not have been sent.`]
+      ? [`Separation of ${to}: the call at ${formatTime(separateCalledAt)} may or may not have been sent.`]
       : []),
-    `Test write in ${to}: ${verifiedAt ? `passed at ${timeOf(verifiedAt)}` : unverified}.`,
-    `Parameter: ${publishedAt ? `published at ${timeOf(publishedAt)}` : unpublished}.`,
+    `Test write in ${to}: ${verifiedAt ? `passed at ${formatTime(verifiedAt)}` : unverified}.`,
+    `Parameter: ${publishedAt ? `published at ${formatTime(publishedAt)}` : unpublished}.`,
     `DNS record: ${!dns ? 'not changed' : 'failed' in dns ? `failed (${dns.failed.Error})` : dnsOutcomes[dns.outcome]}.`,
   ];
 };

@@ -1,45 +1,45 @@
-import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
+import { factsFromAvailability } from '../../advice/facts-from-availability.ts';
 import { nextStep } from '../../advice/next-step.ts';
-import { todoFor } from '../../advice/words.ts';
-import { type Advice, acknowledgedName, advice, aws, gdf, quoted, stating } from '../../contract/advice.ts';
+import { describeStepIfAny } from '../../advice/step-text.ts';
+import { type Advice, acknowledgedName, advice, aws, gdf, quoted, withStatement } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
-import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
+import type { Decision, Evidence, GuardViolation } from '../../contract/evidence.ts';
 import type { Outcome, PromotionCheck, Run } from '../../contract/execution.ts';
 import type { PageCommand } from '../../contract/message.ts';
-import type { Move } from '../../contract/page.ts';
-import { anonymous } from '../../contract/placeholders.ts';
+import type { PageMove } from '../../contract/page.ts';
+import { anonymousApprover } from '../../contract/placeholders.ts';
 import type { Region } from '../../contract/region.ts';
-import { lastCheckOf, type RunState } from '../../contract/run-state.ts';
-import { hasSignOfLoss, lossAtCall } from '../../failover/outcome.ts';
-import { overrideOfSwitchover } from '../../failover/override.ts';
-import { type Availability, whoCanWrite } from '../../health/availability.ts';
-import { publishedIn, signsOf } from '../../health/signs.ts';
-import { isOutdated } from '../../health/signs-at-close.ts';
-import { situationIn, situationLines } from '../../health/situation.ts';
+import { getLastPromotionCheck, type RunState } from '../../contract/run-state.ts';
+import { hasEvidenceOfLoss, lossAtCall } from '../../failover/outcome.ts';
+import { buildSwitchoverOverride } from '../../failover/override.ts';
+import { type Availability, evaluateAvailability } from '../../health/availability.ts';
+import { getPublishedPrimary, signalsFromEvidence } from '../../health/signals.ts';
+import { isAssessmentOutdated } from '../../health/signals-at-close.ts';
+import { situationFromEvidence, situationLines } from '../../health/situation.ts';
 import { describeFinding } from '../../problems/problem.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
-import { rebuilding } from '../../shared/runbook-link.ts';
-import { ended, sentenceOf } from '../../shared/sentence.ts';
-import { ageOf, hourMs, inSeconds, timeOf } from '../../shared/time.ts';
+import { rebuildSection } from '../../shared/runbook-link.ts';
+import { toSentence, withFullStop } from '../../shared/sentence.ts';
+import { formatTime, formatUpperBound, hourMs, timestampAgeMs } from '../../shared/time.ts';
 import { mayAct } from '../../state/automation-switch.ts';
-import { unnamed } from '../../state/principal.ts';
+import { namePlaceholder } from '../../state/principal.ts';
 import { statedSeconds, statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {
-  arrivedLines,
   changeHeadline,
   evidenceLines,
+  findWriteRefusal,
+  getPromotionMove,
   guardLine,
   lossLines,
-  mayBeOnlyCutOff,
-  moveOf,
+  mayBePartition,
+  notifyDataOwners,
   overestimateLines,
   rebuildLines,
-  refusalIn,
+  recoveryPointLines,
   riskLines,
   servedBy,
-  tellOwners,
   unknownLoss,
 } from './lines.ts';
 import type { Page, PageKind } from './page.ts';
@@ -73,18 +73,18 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
   const { datastore, region } = outcome;
   const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
   return {
-    kind: kindOf(outcome, run),
+    kind: getPageKind(outcome, run),
     datastore,
     region,
     outage,
-    headline: outcome.outcome === 'held' ? headlineOfHold(outcome, evidence) : undefined,
+    headline: outcome.outcome === 'held' ? getHeldHeadline(outcome, evidence) : undefined,
     ...(isDone
-      ? { ...leadAfterChange(facts), ...whatWasDone(outcome, state) }
-      : { ...leadAfterStop(facts), ...whyNot(facts) }),
+      ? { ...buildChangedLead(facts), ...describeChange(outcome, state) }
+      : { ...buildStoppedLead(facts), ...describeStop(facts) }),
     commands: isSuperseded(state) ? [] : acknowledgement(outcome, { others, mode: run.mode }),
     execution: run.execution.id,
-    about: about(outcome),
-    ...(hasSignOfLoss(state) && { wakes: true }),
+    about: listRunbookSections(outcome),
+    ...(hasEvidenceOfLoss(state) && { wakes: true }),
     ...(outcome.heldBy === 'ApprovalDeclined' && afterDecline(facts)),
   };
 };
@@ -109,17 +109,17 @@ const afterDecline = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page
 
 type Lead = Pick<Page, 'clients' | 'refusal' | 'todo' | 'move' | 'requests' | 'wakes'>;
 
-const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead => {
+const buildStoppedLead = ({ outcome, state, availability }: OutcomePageInput): Lead => {
   // A dry run's outcome does not include an override, but its page explains how a switchover can proceed.
-  const overrideWith = outcome.overrideWith ?? overrideOfSwitchover(state);
+  const overrideWith = outcome.overrideWith ?? buildSwitchoverOverride(state);
   const result = { ...outcome, overrideWith, stoppedBy: parseCause(state.stopped).code };
   const { step, requests } = adviceAfterStop(result, state.run, { availability, evidence: state.assessment?.evidence });
   const isDryRun = outcome.outcome === 'planned';
   return {
     clients: availability,
-    refusal: refusalIn(state.assessment?.evidence),
-    todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : todoFor(step),
-    move: isDryRun || requests.length > 0 ? moveOf('offered', state.assessment?.evidence) : undefined,
+    refusal: findWriteRefusal(state.assessment?.evidence),
+    todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : describeStepIfAny(step),
+    move: isDryRun || requests.length > 0 ? getPromotionMove('offered', state.assessment?.evidence) : undefined,
     requests,
     ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { wakes: false }),
   };
@@ -127,38 +127,38 @@ const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead
 
 const dryRunLine = 'Nothing was changed. This dry run shows what a real run would do.';
 
-const leadAfterChange = (facts: OutcomePageInput): Lead => {
+const buildChangedLead = (facts: OutcomePageInput): Lead => {
   const { outcome, state, dns } = facts;
   const clients = servedBy(outcome.region, dns);
-  const step = nextStep(factsOfVerdict(clients, outcome.outcome === 'separated' ? outcome.region : undefined));
-  const todo = todoFor(step) ?? afterLoss(state) ?? leftUndone(outcome, state);
-  return { clients, todo, move: moveDone(facts), requests: [] };
+  const step = nextStep(factsFromAvailability(clients, outcome.outcome === 'separated' ? outcome.region : undefined));
+  const todo = describeStepIfAny(step) ?? getDataLossAdvice(state) ?? getRemainingTask(outcome, state);
+  return { clients, todo, move: getCompletedMove(facts), requests: [] };
 };
 
 /**
  * A run that only republished the same primary has not moved anything. A separation is followed by a rebuild, not a
  * cooldown.
  */
-const moveDone = ({ outcome, state, cooldownSeconds = 0 }: OutcomePageInput): Move | undefined => {
+const getCompletedMove = ({ outcome, state, cooldownSeconds = 0 }: OutcomePageInput): PageMove | undefined => {
   const { region: to, promotedAt, switchNote } = outcome;
   const evidence = state.assessment?.evidence;
-  const published = evidence && publishedIn(evidence.roles);
+  const published = evidence && getPublishedPrimary(evidence.roles);
   const isOld = outcome.outcome === 'adopted' && !isNewPrimary(outcome, state);
   if (isOld && (published ?? to) === to) return undefined;
   const hasCooldown =
     promotedAt !== undefined && !isOld && state.run.mode !== 'switchover' && outcome.outcome !== 'separated';
   return {
-    ...(moveOf('done', evidence) ?? { stage: 'done', from: published, to }),
+    ...(getPromotionMove('done', evidence) ?? { stage: 'done', from: published, to }),
     cooldown: hasCooldown ? { promotedAt, cooldownSeconds } : undefined,
     isPaused: switchNote !== undefined && evidence?.automation === 'off',
   };
 };
 
-const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): Advice | undefined => {
+const getRemainingTask = ({ outcome, degraded }: Outcome, { assessment }: RunState): Advice | undefined => {
   if (degraded.length > 0) return 'Review the steps that this run did not complete, listed below.';
   // In a network partition, the old primary Region may never learn of the failover, so this page is the only warning.
-  return outcome === 'lossy' && assessment && mayBeOnlyCutOff(assessment.evidence)
-    ? stating(
+  return outcome === 'lossy' && assessment && mayBePartition(assessment.evidence)
+    ? withStatement(
         'StrayWrites',
         advice`Run \`${gdf('status')}\` to check whether the old primary is still accepting writes. If it is, keep writers away from it.`,
       )
@@ -168,34 +168,34 @@ const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): A
 /**
  * The advice after a switchover that may have lost writes. Until the old primary is demoted, more writes can be lost.
  */
-const afterLoss = (state: RunState): Advice | undefined => {
-  if (!hasSignOfLoss(state)) return undefined;
+const getDataLossAdvice = (state: RunState): Advice | undefined => {
+  if (!hasEvidenceOfLoss(state)) return undefined;
   const fence = state.verification?.fence;
   return fence && fence.demotedAt === undefined
-    ? stating(
+    ? withStatement(
         'StrayWrites',
-        advice`Restart the applications that are still connected to the cache in ${fence.region}. ${tellOwners}`,
+        advice`Restart the applications that are still connected to the cache in ${fence.region}. ${notifyDataOwners}`,
       )
-    : tellOwners;
+    : notifyDataOwners;
 };
 
 /** "Nothing changed" applies only to this run, so the subject mentions any other change in progress. */
-const headlineOfHold = ({ heldBy }: Outcome, evidence: Evidence | undefined): string | undefined =>
+const getHeldHeadline = ({ heldBy }: Outcome, evidence: Evidence | undefined): string | undefined =>
   heldBy === 'ClaimRefused' || heldBy === 'ClaimLost' ? 'another run is active' : evidence && changeHeadline(evidence);
 
 /** The facts for a run that changed something: first the impact, then the remaining work. */
-const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'details'> => ({
+const describeChange = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'details'> => ({
   facts: [
-    ...(kindOf(outcome, state.run) === 'switchedOver'
-      ? figuresOfSwitchover(outcome, state.run)
-      : figures(outcome, state)),
-    ...rolesLines(lastCheckOf(state)),
+    ...(getPageKind(outcome, state.run) === 'switchedOver'
+      ? switchoverImpactLines(outcome, state.run)
+      : impactLines(outcome, state)),
+    ...rolesLines(getLastPromotionCheck(state)),
     ...(outcome.rpoBoundMs !== undefined ? overestimateLines(lossAtCall(state).isOverestimate) : []),
     ...outcome.degraded.map(
-      (text, index) => `${sentenceOf(text)} ${followUpOn(state.verification?.differenceCodes?.[index], state)}`,
+      (text, index) => `${toSentence(text)} ${getFollowUp(state.verification?.differenceCodes?.[index], state)}`,
     ),
-    ...byPeople(outcome),
-    sentenceOf(outcome.reason),
+    ...operatorActionLines(outcome),
+    toSentence(outcome.reason),
     ...outcome.objections.map((each) =>
       outcome.approvedBy === undefined ? guardLine(each) : approvedLine(each, state),
     ),
@@ -209,13 +209,13 @@ const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'd
 /**
  * An approval covers a guard regardless of its reason, so the check just before the call may have found a real concern.
  */
-const approvedLine = (objection: Objection, { assessment, promotion }: RunState): Advice => {
+const approvedLine = (objection: GuardViolation, { assessment, promotion }: RunState): Advice => {
   if (!assessment || !isStandIn(objection.guard, assessment.evidence))
     return advice`${overridden}${guardLine(objection)}`;
   const { decision, evidence } = promotion?.lastCheck ?? assessment;
-  const doubt = decision.objections.find(({ guard }) => guard === objection.guard && !isStandIn(guard, evidence));
-  return doubt
-    ? advice`${overridden}${guardLine(doubt)}`
+  const concern = decision.objections.find(({ guard }) => guard === objection.guard && !isStandIn(guard, evidence));
+  return concern
+    ? advice`${overridden}${guardLine(concern)}`
     : standInLine(assessment.evidence, 'the approval was used instead');
 };
 
@@ -228,33 +228,34 @@ const rolesLines = (check: PromotionCheck | undefined): string[] => {
   return [
     check.rolesShownAt === undefined
       ? 'ElastiCache does not report the new roles yet. Until it does, the parameter in the other Region points to the old primary.'
-      : `ElastiCache reported the new roles at ${timeOf(check.rolesShownAt)}. Clients that read only the parameter in the other Region had to wait until then.`,
+      : `ElastiCache reported the new roles at ${formatTime(check.rolesShownAt)}. Clients that read only the parameter in the other Region had to wait until then.`,
   ];
 };
 
 /** The facts for a held run or a dry run. */
-const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 'facts' | 'details'> => {
+const describeStop = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 'facts' | 'details'> => {
   const { decision, evidence } = state.assessment ?? {};
   // An operator may have to decide on a failover, and needs to know how much data it would lose.
   const isOpen = evidence && isHeldByEvidence(outcome) && state.run.mode !== 'switchover' && mayFailOver(evidence);
   const objections = currentObjections(outcome);
   const isUnconfirmed = objections.some(({ guard }) => guard === 'TooFewConfirmations');
   // The ages in this evidence would contradict the first line, and the approval request has already shown it.
-  const isOld = outcome.heldBy === 'ApprovalDeclined' && isOutdated(state.assessment, new Date(outcome.closedAt));
+  const isOld =
+    outcome.heldBy === 'ApprovalDeclined' && isAssessmentOutdated(state.assessment, new Date(outcome.closedAt));
   const isEndedByRun = (reason: string): boolean => reason === 'PromotionUntried' && state.run.mode === 'switchover';
   const loss = isOpen ? lossLines(evidence) : [];
   const why = [...reasonLines(outcome, decision), ...askedAgainLines(outcome, state.run, availability)];
-  const dating = datingLine({ outcome, state, availability });
+  const evidenceAge = evidenceAgeLine({ outcome, state, availability });
   const found = [
     ...objections.map(guardLine),
     ...(isOpen ? riskLines(evidence) : []),
-    ...byPeople(outcome),
-    ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
+    ...operatorActionLines(outcome),
+    ...(evidence && outcome.outcome === 'planned' ? situationLines(situationFromEvidence(evidence, availability)) : []),
     ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),
   ];
   const assessed = [...loss, ...found];
   return {
-    facts: dating && assessed.length > 0 ? [...why, dating, ...assessed] : [...loss, ...why, ...found],
+    facts: evidenceAge && assessed.length > 0 ? [...why, evidenceAge, ...assessed] : [...loss, ...why, ...found],
     details: [
       ...(evidence && (isOpen || isUnconfirmed) && !isOld ? evidenceLines(evidence) : []),
       ...(outcome.plan ?? []).map(({ call, before, after }) => `Would call ${call}: ${before} -> ${after}`),
@@ -266,23 +267,23 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
  * Adds a timestamp to the run's evidence if the first line is not based on it. The evidence's ages and tense date from
  * the assessment.
  */
-const datingLine = ({ outcome, state: { assessment }, availability }: OutcomePageInput): string | undefined => {
+const evidenceAgeLine = ({ outcome, state: { assessment }, availability }: OutcomePageInput): string | undefined => {
   if (!assessment) return undefined;
   const hasRecovered = availability.state === 'served' && !wasServed(assessment.evidence);
-  return hasRecovered || outcome.heldBy === 'ClaimLost' || isOutdated(assessment, new Date(outcome.closedAt))
-    ? `The following is from this run's last check at ${timeOf(assessment.assessedAt)} and may be out of date:`
+  return hasRecovered || outcome.heldBy === 'ClaimLost' || isAssessmentOutdated(assessment, new Date(outcome.closedAt))
+    ? `The following is from this run's last check at ${formatTime(assessment.assessedAt)} and may be out of date:`
     : undefined;
 };
 
 const askedAgainLines = ({ heldBy, closedAt }: Outcome, { trigger, waits }: Run, { state }: Availability): string[] =>
   heldBy === 'ApprovalDeclined' && trigger === 'automatic' && state !== 'served'
     ? [
-        `If the outage continues, you will be asked again after ${timeOf(Date.parse(closedAt) + waits.approval * 1000)}.`,
+        `If the outage continues, you will be asked again after ${formatTime(Date.parse(closedAt) + waits.approval * 1000)}.`,
       ]
     : [];
 
 /** `Reconcile` corrects the DNS record. No other difference affects writes. */
-const followUpOn = (code: 'RecordNotChanged' | undefined, { assessment }: RunState): string => {
+const getFollowUp = (code: 'RecordNotChanged' | undefined, { assessment }: RunState): string => {
   if (code !== 'RecordNotChanged') return 'Writes are not affected. Check this again later.';
   return assessment === undefined || mayAct(assessment.evidence.automation)
     ? 'Reconcile will retry every minute.'
@@ -292,14 +293,16 @@ const followUpOn = (code: 'RecordNotChanged' | undefined, { assessment }: RunSta
 /** After `PlanChanged`, the assessment's evidence is out of date. */
 const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
 
-const currentObjections = ({ heldBy, objections }: Pick<Outcome, 'heldBy' | 'objections'>): readonly Objection[] =>
-  heldBy === 'PlanChanged' ? [] : objections;
+const currentObjections = ({
+  heldBy,
+  objections,
+}: Pick<Outcome, 'heldBy' | 'objections'>): readonly GuardViolation[] => (heldBy === 'PlanChanged' ? [] : objections);
 
 const mayFailOver = (evidence: Evidence): boolean => evidence.roles.here === 'SECONDARY' && !wasServed(evidence);
 
 /** Whether clients could write at the run's last assessment, before it changed anything. */
 export const wasServed = (evidence: Evidence | undefined): boolean =>
-  evidence !== undefined && whoCanWrite(signsOf(evidence)).state === 'served';
+  evidence !== undefined && evaluateAvailability(signalsFromEvidence(evidence)).state === 'served';
 
 /**
  * Explains why a run was held, or what it would do. If a guard made the decision, that guard's line gives the reason.
@@ -308,56 +311,59 @@ const reasonLines = ({ outcome, reason, objections, heldBy }: Outcome, decision:
   const byGuard =
     heldBy === undefined && objections.some(({ guard }) => guard === decision?.code) ? decision : undefined;
   const verb = byGuard?.action === 'hold' ? 'stop' : byGuard?.action;
-  if (outcome === 'planned') return [ended(`A real run ${verb ? `would ${verb}` : reason}`)];
-  if (heldBy === 'ApprovalDeclined') return [quoted(sentenceOf(reason))];
-  return byGuard ? [] : [sentenceOf(reason)];
+  if (outcome === 'planned') return [withFullStop(`A real run ${verb ? `would ${verb}` : reason}`)];
+  if (heldBy === 'ApprovalDeclined') return [quoted(toSentence(reason))];
+  return byGuard ? [] : [toSentence(reason)];
 };
 
 const overridden = 'Overridden: ';
 
-const kindOf = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>): PageKind => {
+const getPageKind = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>): PageKind => {
   if (outcome !== 'lossless' && outcome !== 'lossy') return outcome === 'planned' ? 'dryRun' : outcome;
   if (mode === 'switchover') return 'switchedOver';
   return degraded.length > 0 ? 'degraded' : 'failedOver';
 };
 
 /** The page's runbook sections: one for each reason that the run was held, or the section on what to do next. */
-const about = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'] => {
-  if (outcome === 'separated') return [rebuilding];
+const listRunbookSections = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'] => {
+  if (outcome === 'separated') return [rebuildSection];
   if (outcome === 'lossless' || outcome === 'lossy' || outcome === 'adopted')
-    return degraded.length > 0 ? ['What is left to do', over] : [over];
+    return degraded.length > 0 ? ['What is left to do', afterOutageSection] : [afterOutageSection];
   const guards = currentObjections({ heldBy, objections }).map(({ guard }) => guard);
-  const [first = outcome === 'planned' ? over : 'Holds', ...others] = [...(heldBy ? [heldBy] : []), ...guards];
+  const [first = outcome === 'planned' ? afterOutageSection : 'Holds', ...others] = [
+    ...(heldBy ? [heldBy] : []),
+    ...guards,
+  ];
   return [first, ...others];
 };
 
-const over = 'After it is over';
+const afterOutageSection = 'After it is over';
 
 /**
  * The run measures downtime at its own Region's parameter. The other parameters, DNS and the takeover flag may be
  * updated later.
  */
-const waitLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
+const downtimeLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
   const what =
     bound === 'about'
       ? `As observed from ${region}, writes were unavailable`
       : `For clients that read the parameter in ${region}, writes were interrupted`;
   if (rtoMs === undefined) return `${what} for an unknown time.`;
-  return advice`${what} for ${bound} ${bound === 'about' ? statedSeconds('WaitedMs', rtoMs) : inSeconds(rtoMs)}.`;
+  return advice`${what} for ${bound} ${bound === 'about' ? statedSeconds('WaitedMs', rtoMs) : formatUpperBound(rtoMs)}.`;
 };
 
-const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [
-  waitLine(result, 'at most'),
+const switchoverImpactLines = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [
+  downtimeLine(result, 'at most'),
   result.outcome === 'lossless'
     ? 'No acknowledged writes were lost.'
-    : stating('MayLose', 'Acknowledged writes may be lost. See the reason below.'),
+    : withStatement('MayLose', 'Acknowledged writes may be lost. See the reason below.'),
   ...(result.recoveryPoint === undefined
     ? []
     : [
         advice`Writes that the old primary accepted after ${statedTime('LostSince', result.recoveryPoint)} are at risk.`,
       ]),
   quoted(
-    ended(
+    withFullStop(
       `This was a planned switchover${requestedBy === undefined ? '' : `, requested by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
     ),
   ),
@@ -374,7 +380,7 @@ const isNewPrimary = ({ promotedAt }: Outcome, state: RunState): boolean =>
 const isOnlyRestored = ({ assessment }: RunState): boolean => {
   if (!assessment) return false;
   const { here, roles, highestEpoch } = assessment.evidence;
-  return publishedIn(roles) === undefined && (highestEpoch?.region ?? here) === here;
+  return getPublishedPrimary(roles) === undefined && (highestEpoch?.region ?? here) === here;
 };
 
 /**
@@ -384,22 +390,23 @@ const isOnlyRestored = ({ assessment }: RunState): boolean => {
 const lossBeforeAdoption = (result: Outcome, state: RunState): Advice[] => {
   const { promotedAt, closedAt } = result;
   if (isNewPrimary(result, state)) return [unknownLoss];
-  if (promotedAt === undefined || isOnlyRestored(state) || ageOf(promotedAt, Date.parse(closedAt)) > hourMs) return [];
-  const when = `The last failover or manual promotion was at ${timeOf(promotedAt)}.`;
-  return [stating('LossOpen', `${when} Writes that had not replicated by then may be lost.`)];
+  if (promotedAt === undefined || isOnlyRestored(state) || timestampAgeMs(promotedAt, Date.parse(closedAt)) > hourMs)
+    return [];
+  const when = `The last failover or manual promotion was at ${formatTime(promotedAt)}.`;
+  return [withStatement('LossOpen', `${when} Writes that had not replicated by then may be lost.`)];
 };
 
-const figures = (result: Outcome, state: RunState): Advice[] => {
+const impactLines = (result: Outcome, state: RunState): Advice[] => {
   const { outcome, rpoBoundMs, recoveryPoint, region } = result;
   if (outcome === 'adopted') return lossBeforeAdoption(result, state);
   return [
     // An old primary that was still available keeps accepting writes until it is demoted, so the measured time is an
     // upper bound.
-    waitLine(result, wasServed(state.assessment?.evidence) ? 'at most' : 'about'),
+    downtimeLine(result, wasServed(state.assessment?.evidence) ? 'at most' : 'about'),
     rpoBoundMs === undefined
-      ? stating('LossOpen', 'An unknown number of acknowledged writes may be lost.')
+      ? withStatement('LossOpen', 'An unknown number of acknowledged writes may be lost.')
       : advice`About ${statedSeconds('LostLastMs', rpoBoundMs)} of acknowledged writes may be lost.`,
-    ...arrivedLines(region, recoveryPoint),
+    ...recoveryPointLines(region, recoveryPoint),
     // The old primary is unaware of a separation and keeps acting as a primary.
     ...(outcome === 'separated'
       ? [
@@ -411,7 +418,7 @@ const figures = (result: Outcome, state: RunState): Advice[] => {
 };
 
 /** Formats the approval, the overridden guards and the automation switch as page lines. */
-const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): Advice[] => [
+const operatorActionLines = ({ waived = [], approvedBy, switchNote, objections }: Outcome): Advice[] => [
   ...(approvedBy === undefined ? [] : [quoted(approvalLine(approvedBy))]),
   ...waived.map((each) => advice`${overridden}${guardLine(each)}`),
   ...(switchNote === undefined || objections.some(({ guard }) => guard === 'AutomationOff')
@@ -420,7 +427,9 @@ const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome):
 ];
 
 const approvalLine = (name: string): string =>
-  name === unnamed || name === anonymous ? 'Approved anonymously.' : `Approved by ${name} (name not verified).`;
+  name === namePlaceholder || name === anonymousApprover
+    ? 'Approved anonymously.'
+    : `Approved by ${name} (name not verified).`;
 
 /** While a higher epoch is published, acknowledging this promotion has no effect. */
 const isSuperseded = ({ publication }: RunState): boolean =>
@@ -437,7 +446,7 @@ const acknowledgement = (
   return [{ why, condition: 'if', ...acknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
 };
 
-interface Promoted {
+interface PromotionRef {
   readonly datastore: string;
   readonly region: Region;
   readonly epoch: Epoch;
@@ -448,7 +457,12 @@ interface Promoted {
  * The commands that acknowledge a failover to `region`. That is the only Region known to respond, so the others read
  * the acknowledgement from it.
  */
-export const acknowledgeCommand = ({ datastore, region, epoch, promotedAt }: Promoted): Omit<PageCommand, 'why'> => {
+export const acknowledgeCommand = ({
+  datastore,
+  region,
+  epoch,
+  promotedAt,
+}: PromotionRef): Omit<PageCommand, 'why'> => {
   const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' });
   return {
     gdf: gdfCommand('acknowledge', datastore),

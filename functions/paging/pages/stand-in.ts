@@ -1,7 +1,7 @@
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Guard } from '../../contract/request.ts';
 import { lacksOnlyUnconfigured } from '../../decision/confirmations.ts';
-import { confirmedBy } from '../../decision/guards.ts';
+import { describeConfirmingSources } from '../../decision/guards.ts';
 
 /**
  * Whether an approval only substitutes for a confirmation that is not configured. With such a configuration, every
@@ -15,4 +15,4 @@ export const isStandIn = (guard: Guard, evidence: Evidence): boolean =>
  * confirmation.
  */
 export const standInLine = (evidence: Evidence, ending: string): string =>
-  `The outage is confirmed by ${confirmedBy(evidence).join(' and ')}. No other confirmation is configured, so ${ending}.`;
+  `The outage is confirmed by ${describeConfirmingSources(evidence).join(' and ')}. No other confirmation is configured, so ${ending}.`;

@@ -1,11 +1,11 @@
 import { advice, gdf } from '../../contract/advice.ts';
 import type { Deployment } from '../../contract/deployment.ts';
-import { testAlarmOf } from '../../contract/paging-test.ts';
+import { getTestAlarmName } from '../../contract/paging-test.ts';
 import type { Region } from '../../contract/region.ts';
-import { timeOf } from '../../shared/time.ts';
+import { formatTime } from '../../shared/time.ts';
 import type { Page } from './page.ts';
 
-interface Test {
+interface TestPageInput {
   readonly deployment: Deployment;
   readonly region: Region;
   readonly by: string | undefined;
@@ -13,7 +13,7 @@ interface Test {
 }
 
 /** The page that `gdf ready --page` sends. */
-export const testPage = ({ deployment, region, by, now }: Test): Page => ({
+export const testPage = ({ deployment, region, by, now }: TestPageInput): Page => ({
   kind: 'test',
   datastore: 'paging',
   region,
@@ -21,8 +21,8 @@ export const testPage = ({ deployment, region, by, now }: Test): Page => ({
   summary: 'This is only a test. It does not report on client availability.',
   todo: `Let ${by ?? 'the sender'} know that you received this page.`,
   facts: [
-    advice`It was sent at ${timeOf(now.getTime())} with ${gdf('ready --page')}.`,
-    `CloudWatch will send a second test from ${region}, using the ${testAlarmOf(deployment)} alarm.`,
+    advice`It was sent at ${formatTime(now.getTime())} with ${gdf('ready --page')}.`,
+    `CloudWatch will send a second test from ${region}, using the ${getTestAlarmName(deployment)} alarm.`,
   ],
   about: ['Test the pages'],
   // An unresolved test incident must not suppress the next one.

@@ -6,25 +6,25 @@ import type { MemberView, Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
-import { type TouchOrder, touchCaches } from '../../state/io/touch-caches.ts';
-import type { Observation, Subject } from '../../state/observation.ts';
-import { announcementIn, localShards } from '../../state/own-region.ts';
-import { namesEndpointsOf } from '../../state/published-parameter.ts';
+import { type TouchOptions, touchCaches } from '../../state/io/touch-caches.ts';
+import { getAnnouncement, localShards } from '../../state/local-region.ts';
+import type { DatastoreContext, Observation } from '../../state/observation.ts';
+import { matchesEndpoints } from '../../state/published-parameter.ts';
 import { asReported } from '../../state/targets.ts';
 import { nextAnnouncement } from '../announcement.ts';
 
 type AnnouncePorts = Pick<Ports, 'functions' | 'log' | 'secrets'>;
 
-interface Order {
+interface AnnounceRequest {
   /** The connection details for this Region's cache. */
-  readonly cache: Pick<TouchOrder, 'member' | 'ownParameter'>;
+  readonly cache: Pick<TouchOptions, 'member' | 'localParameter'>;
   readonly found: Announcement;
   readonly published: Epoch;
   readonly isCertain: boolean;
 }
 
 /** The key's value afterwards. `awaited` lists the Regions that prevented the key from being created. */
-interface Announced {
+interface AnnounceResult {
   readonly announcement: Announcement;
   readonly awaited: readonly Region[];
 }
@@ -35,21 +35,27 @@ interface Announced {
  * The key is not created while another Region reports that it does not announce. That Region would not update the key
  * in a failover and, before 0.3.0, would mistake an emptied cache that contains the key for a cache with data.
  */
-export const announce = async (ports: AnnouncePorts, subject: Subject, order: Order): Promise<Announced> => {
+export const announce = async (
+  ports: AnnouncePorts,
+  subject: DatastoreContext,
+  request: AnnounceRequest,
+): Promise<AnnounceResult> => {
   const { here, name, datastore } = subject;
-  const epoch = nextAnnouncement(order.found, order);
-  const awaited = epoch && !order.found.epoch ? await regionsNotAnnouncing(ports, subject) : [];
-  if (epoch === undefined || awaited.length > 0) return { announcement: order.found, awaited };
-  const touched = await touchCaches(ports, { here, name, datastore, ...order.cache, announce: epoch });
-  const announcement = announcementIn(touched) ?? order.found;
-  ports.log.info('announced', { datastore: name, wanted: formatEpoch(epoch), found: order.found, now: announcement });
+  const epoch = nextAnnouncement(request.found, request);
+  const awaited = epoch && !request.found.epoch ? await regionsNotAnnouncing(ports, subject) : [];
+  if (epoch === undefined || awaited.length > 0) return { announcement: request.found, awaited };
+  const touched = await touchCaches(ports, { here, name, datastore, ...request.cache, announce: epoch });
+  const announcement = getAnnouncement(touched) ?? request.found;
+  ports.log.info('announced', { datastore: name, wanted: formatEpoch(epoch), found: request.found, now: announcement });
   return { announcement, awaited };
 };
 
-const regionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, datastore }: Subject) => {
+const regionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, datastore }: DatastoreContext) => {
   const others = Object.keys(datastore.replicationGroups).filter((region) => region !== here);
-  const answers = await Promise.all(others.map((each) => attemptOrUnknown(() => functions.isAnnouncingIn(each, name))));
-  return others.filter((_, index) => answers[index] && valueIfAnswered(answers[index]) === false);
+  const responses = await Promise.all(
+    others.map((each) => attemptOrUnknown(() => functions.announcesPrimaryIn(each, name))),
+  );
+  return others.filter((_, index) => responses[index] && valueIfAnswered(responses[index]) === false);
 };
 
 /**
@@ -57,13 +63,13 @@ const regionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, 
  */
 export const announcePublication = async (
   ports: AnnouncePorts,
-  { here, name, datastore }: Subject,
+  { here, name, datastore }: DatastoreContext,
   parameter: PublishedEndpoint,
 ): Promise<void> => {
   if (!datastore.announcePrimary) return;
   const subject = { here, name, datastore };
-  const cache = { ownParameter: asReported(parameter) };
-  const found = announcementIn(await touchCaches(ports, { ...subject, ...cache }));
+  const cache = { localParameter: asReported(parameter) };
+  const found = getAnnouncement(await touchCaches(ports, { ...subject, ...cache }));
   if (found) await announce(ports, subject, { cache, found, published: parameter.epoch, isCertain: true });
 };
 
@@ -73,15 +79,15 @@ export const announcePublication = async (
  */
 export const announceIfLost = async (
   ports: AnnouncePorts & Pick<Ports, 'parameters'>,
-  subject: Subject,
+  subject: DatastoreContext,
   { member, touch }: { readonly member: MemberView | undefined; readonly touch: Observation['touch'] },
 ): Promise<void> => {
   const { here, name } = subject;
-  const found = announcementIn(touch);
+  const found = getAnnouncement(touch);
   if (!found || found.epoch?.region === here || !localShards(touch).some(({ beat }) => beat)) return;
   const parameter = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
   // An edited parameter must not move the clients that follow the key to a cluster that has merely left its Global
   // Datastore.
-  if (parameter?.epoch.region === here && member && namesEndpointsOf(parameter, member, parameter.tls))
+  if (parameter?.epoch.region === here && member && matchesEndpoints(parameter, member, parameter.tls))
     await announce(ports, subject, { cache: { member }, found, published: parameter.epoch, isCertain: false });
 };

@@ -1,10 +1,10 @@
 import { names } from '../../contract/names.ts';
-import { takeoverIn } from '../../contract/takeover.ts';
+import { getTakeoverForRegion } from '../../contract/takeover.ts';
 import type { Ports } from '../../ports.ts';
 import type { Finding } from '../../problems/problem.ts';
 import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
-import { wrongEndpoint } from '../flag.ts';
+import { checkTakeoverEndpoint } from '../flag.ts';
 
 /** A dry run has no `flags` port, because it changes nothing and its function does not bundle an S3 client. */
 type CanaryPorts = Pick<Ports, 'functions'> & Partial<Pick<Ports, 'flags'>>;
@@ -19,23 +19,23 @@ export const checkTakeover = async (
   { observation }: { readonly observation: Observation },
 ): Promise<readonly Finding[]> => {
   const { here, name, datastore, member } = observation;
-  const takeover = takeoverIn(datastore, here);
+  const takeover = getTakeoverForRegion(datastore, here);
   if (!takeover) return [];
-  const wrong = member.outcome === 'answered' ? wrongEndpoint(takeover, member.value) : undefined;
-  if (wrong !== undefined) return [{ reason: 'TakeoverEndpointWrong', detail: wrong }];
+  const endpointProblem = member.outcome === 'answered' ? checkTakeoverEndpoint(takeover, member.value) : undefined;
+  if (endpointProblem !== undefined) return [{ reason: 'TakeoverEndpointWrong', detail: endpointProblem }];
 
   const canary = names.canaryRecord(takeover.name);
   const touched = await attemptOrUnknown(() => ports.functions.touch(name, { datastore: name, resolve: [canary] }));
   const { outcome = 'unknown', cname } = valueIfAnswered(touched)?.names?.[0] ?? {};
-  const unseen = (found: string): readonly Finding[] => [
+  const unseenFinding = (found: string): readonly Finding[] => [
     { reason: 'FlagUnseen', detail: `${canary} should point to ${takeover.endpoint}, but ${found}` },
   ];
   // The stack creates this name last. Until then the stack may roll back, and a rollback cannot delete a bucket that
   // contains a flag.
-  if (outcome !== 'unknown' && cname === undefined) return unseen(`does not exist in ${here}`);
+  if (outcome !== 'unknown' && cname === undefined) return unseenFinding(`does not exist in ${here}`);
   const unwritable = await writeCanary(cname === undefined ? undefined : ports.flags, observation);
   if (unwritable !== undefined) return [{ reason: 'FlagUnwritable', detail: unwritable }];
-  return cname === undefined || cname.toLowerCase() === takeover.endpoint ? [] : unseen(`points to ${cname}`);
+  return cname === undefined || cname.toLowerCase() === takeover.endpoint ? [] : unseenFinding(`points to ${cname}`);
 };
 
 /**

@@ -1,10 +1,10 @@
 import type { Datastore } from '../../contract/config.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import { PublicationFailed } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Ports } from '../../ports.ts';
-import { dateOf } from '../../shared/time.ts';
-import { namesEndpointsOf, targetOf } from '../../state/published-parameter.ts';
+import { formatDateTime } from '../../shared/time.ts';
+import { getTargetHost, matchesEndpoints } from '../../state/published-parameter.ts';
 
 /** The maximum clock skew between two Regions. */
 const skewBetweenRegionsMs = 300_000;
@@ -22,20 +22,20 @@ export const confirmEndpoints = async (
   // A future time would keep automation in cooldown in every Region until then.
   if (promotedAt !== undefined && Date.parse(promotedAt) > clock.now().getTime() + skewBetweenRegionsMs)
     throw new PublicationFailed(
-      `the parameter in ${primaryRegion} has a promotion time of ${dateOf(promotedAt)}, which is in the future`,
+      `the parameter in ${primaryRegion} has a promotion time of ${formatDateTime(promotedAt)}, which is in the future`,
     );
-  const result = await topology.readMember(primaryRegion, groupIdIn(datastore, primaryRegion));
+  const result = await topology.readMember(primaryRegion, getReplicationGroupId(datastore, primaryRegion));
   if (result.outcome !== 'answered')
     throw new PublicationFailed(
       `the endpoints in ${primaryRegion} could not be read to confirm its parameter: ${result.detail}`,
     );
   // When TLS is enabled, the Regions are deployed one at a time, so a parameter with TLS may be correct before this
   // Region is deployed.
-  if (namesEndpointsOf(parameter, result.value, datastore.access.tls || parameter.tls)) return;
-  const isPlain = datastore.access.tls && !parameter.tls;
+  if (matchesEndpoints(parameter, result.value, datastore.access.tls || parameter.tls)) return;
+  const isMissingTls = datastore.access.tls && !parameter.tls;
   throw new PublicationFailed(
-    isPlain
-      ? `the parameter in ${primaryRegion} points to ${targetOf(parameter)} without TLS, but failover.config.ts requires TLS: deploy all Regions, or find out who wrote it`
-      : `the parameter in ${primaryRegion} points to ${targetOf(parameter)}, but ElastiCache in that Region does not report this endpoint. Either the Regions are deployed with different ids, or someone edited the parameter`,
+    isMissingTls
+      ? `the parameter in ${primaryRegion} points to ${getTargetHost(parameter)} without TLS, but failover.config.ts requires TLS: deploy all Regions, or find out who wrote it`
+      : `the parameter in ${primaryRegion} points to ${getTargetHost(parameter)}, but ElastiCache in that Region does not report this endpoint. Either the Regions are deployed with different ids, or someone edited the parameter`,
   );
 };

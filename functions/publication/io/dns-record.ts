@@ -7,11 +7,11 @@ import type { Ports } from '../../ports.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import type { Observation } from '../../state/observation.ts';
-import { hostsOf, targetOf } from '../../state/published-parameter.ts';
+import { endpointHosts, getTargetHost } from '../../state/published-parameter.ts';
 import type { DnsChange } from '../dns-change.ts';
 import { dnsChange, isTooLong } from '../dns-change.ts';
 
-interface Wanted {
+interface DesiredRecord {
   readonly datastore: Pick<Datastore, 'dns'>;
   readonly parameter: PublishedEndpoint;
   /**
@@ -28,25 +28,25 @@ interface Wanted {
  * already correct is left alone. If Route 53 rejects the batch, the record is read and evaluated once more, because our
  * own earlier attempt may have changed it even though the response was lost.
  */
-export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
+export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, desired: DesiredRecord): Promise<DnsUpdated> => {
   try {
-    return await readAndChange(ports, wanted);
+    return await readAndChange(ports, desired);
   } catch (error) {
     if (!(error instanceof RecordConflict)) throw error;
-    return readAndChange(ports, wanted).catch((again: unknown) => {
-      if (!(again instanceof RecordConflict)) throw again;
-      throw new RecordConflict(`${expectedTarget(wanted)}: ${again.message}`, { cause: again });
+    return readAndChange(ports, desired).catch((retryError: unknown) => {
+      if (!(retryError instanceof RecordConflict)) throw retryError;
+      throw new RecordConflict(`${expectedTarget(desired)}: ${retryError.message}`, { cause: retryError });
     });
   }
 };
 
 /** Describes the correct target, for operators who fix the DNS record manually. */
-const expectedTarget = ({ datastore: { dns }, parameter }: Omit<Wanted, 'known'>): string =>
-  `${dns === 'none' ? 'the record' : dns.record} should point to ${targetOf(parameter)}`;
+const expectedTarget = ({ datastore: { dns }, parameter }: Omit<DesiredRecord, 'known'>): string =>
+  `${dns === 'none' ? 'the record' : dns.record} should point to ${getTargetHost(parameter)}`;
 
-const readAndChange = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
-  const { dns } = wanted.datastore;
-  const found = await readDnsRecord({ records }, wanted);
+const readAndChange = async ({ records }: Pick<Ports, 'records'>, desired: DesiredRecord): Promise<DnsUpdated> => {
+  const { dns } = desired.datastore;
+  const found = await readDnsRecord({ records }, desired);
   if (!found || dns === 'none') return { outcome: 'not-configured' };
   const { change } = found;
   switch (change.kind) {
@@ -73,7 +73,7 @@ interface DnsRecordState {
 /** Reads the DNS record and its epoch record from Route 53. Undefined if no DNS record is configured. */
 export const readDnsRecord = async (
   { records }: Pick<Ports, 'records'>,
-  { datastore: { dns }, parameter, known, readMore }: Wanted,
+  { datastore: { dns }, parameter, known, readMore }: DesiredRecord,
 ): Promise<DnsRecordState | undefined> => {
   if (dns === 'none') return undefined;
   const [sets, epochSets] = await Promise.all([
@@ -82,7 +82,7 @@ export const readDnsRecord = async (
   ]);
   const existing = { record: dns.record, ttl: dns.ttl, sets, epochSets };
   const changeWith = (more: readonly string[]): DnsChange =>
-    dnsChange(parameter, { ...existing, endpoints: [...hostsOf(parameter), ...known, ...more] });
+    dnsChange(parameter, { ...existing, endpoints: [...endpointHosts(parameter), ...known, ...more] });
   const change = changeWith([]);
   return {
     target: sets.flatMap(({ values }) => values).join(', ') || undefined,
@@ -101,13 +101,13 @@ export const readMemberHosts = async (
 ): Promise<readonly string[]> => {
   const others = Object.entries(datastore.replicationGroups).filter(([region]) => region !== here);
   const members = await Promise.all(others.map(([region, id]) => topology.readMember(region, id)));
-  return [member, ...members].flatMap((result) => hostsOf(valueIfAnswered(result)));
+  return [member, ...members].flatMap((result) => endpointHosts(valueIfAnswered(result)));
 };
 
 /** Returns the reason why a failover could not change the DNS record: it is not ours to change, or it is protected. */
-export const obstacleTo = async (
+export const findRecordChangeBlocker = async (
   { records }: Pick<Ports, 'records'>,
-  { datastore: { dns } }: Pick<Wanted, 'datastore'>,
+  { datastore: { dns } }: Pick<DesiredRecord, 'datastore'>,
   { change }: DnsRecordState,
 ): Promise<string | undefined> => {
   if (change.kind === 'conflict') return change.detail;
@@ -123,7 +123,7 @@ export const obstacleTo = async (
 export class RecordNotChanged extends Error {
   override readonly name = 'RecordNotChanged';
 
-  constructor({ cause, ...wanted }: Omit<Wanted, 'known'> & { cause: unknown }) {
-    super(`${expectedTarget(wanted)}: ${describeError(cause)}`, { cause });
+  constructor({ cause, ...desired }: Omit<DesiredRecord, 'known'> & { cause: unknown }) {
+    super(`${expectedTarget(desired)}: ${describeError(cause)}`, { cause });
   }
 }

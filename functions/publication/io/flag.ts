@@ -1,16 +1,16 @@
 import { withCode } from '../../contract/error-code.ts';
 import { Superseded } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import { takeoverIn } from '../../contract/takeover.ts';
+import { getTakeoverForRegion } from '../../contract/takeover.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { plainMessage } from '../../shared/errors.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { stopWhileOff } from '../../state/io/preconditions.ts';
-import type { Subject } from '../../state/observation.ts';
-import { type FlagInput, type FlagOutcome, isFlagObsolete, needsFlag, wrongEndpoint } from '../flag.ts';
+import type { DatastoreContext } from '../../state/observation.ts';
+import { checkTakeoverEndpoint, type FlagInput, type FlagOutcome, isFlagObsolete, needsFlag } from '../flag.ts';
 
-interface FailedChange extends Subject {
+interface FailedChange extends DatastoreContext {
   readonly error: unknown;
   /** The parameter that the run publishes, with the endpoints that ElastiCache has just reported. */
   readonly parameter: PublishedEndpoint;
@@ -27,9 +27,11 @@ export const raiseFlagInstead = async (
   { flags }: Pick<Ports, 'flags'>,
   { here, name, datastore, error, parameter, mayChange }: FailedChange,
 ): Promise<unknown> => {
-  const takeover = takeoverIn(datastore, here);
+  const takeover = getTakeoverForRegion(datastore, here);
   if (!takeover || !(error instanceof Error) || error instanceof Superseded) return error;
-  const why = wrongEndpoint(takeover, parameter) ?? (await failureOf(() => mayChange().then(() => flags.raise(name))));
+  const why =
+    checkTakeoverEndpoint(takeover, parameter) ??
+    (await captureFailure(() => mayChange().then(() => flags.raise(name))));
   const failure = plainMessage(error.message).replace(/\.$/, '');
   const message =
     why === undefined
@@ -51,13 +53,13 @@ export const reconcileFlag = async (
   const { flags } = ports;
   const { observation } = input;
   const { here, name, datastore, automation } = observation;
-  const takeover = takeoverIn(datastore, here);
+  const takeover = getTakeoverForRegion(datastore, here);
   if (!takeover || !mayAct(automation)) return { kind: 'untouched' };
   const change = (call: (flag: string) => Promise<void>) =>
-    failureOf(() => stopWhileOff(ports, observation).then(() => call(name)));
+    captureFailure(() => stopWhileOff(ports, observation).then(() => call(name)));
   const writtenAt = valueIfAnswered(await attempt(() => flags.read(name)));
   if (needsFlag(input)) {
-    if (wrongEndpoint(takeover, valueIfAnswered(observation.member) ?? {})) return { kind: 'untouched' };
+    if (checkTakeoverEndpoint(takeover, valueIfAnswered(observation.member) ?? {})) return { kind: 'untouched' };
     // A raised flag is rewritten, because the time until it is deleted is measured from its last write.
     const why = await change(flags.raise);
     if (writtenAt !== undefined) return { kind: 'renewed' };
@@ -68,7 +70,7 @@ export const reconcileFlag = async (
   return why === undefined ? { kind: 'removed' } : { kind: 'not-removed', why };
 };
 
-const failureOf = async (call: () => Promise<void>): Promise<string | undefined> => {
+const captureFailure = async (call: () => Promise<void>): Promise<string | undefined> => {
   const result = await attempt(call);
   return result.outcome === 'answered' ? undefined : result.detail;
 };

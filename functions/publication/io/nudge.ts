@@ -1,9 +1,9 @@
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
-import { verdictOf } from '../../decision/confirmations.ts';
+import { getSourceVerdict } from '../../decision/confirmations.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
-import type { Subject } from '../../state/observation.ts';
+import type { DatastoreContext } from '../../state/observation.ts';
 
 /**
  * Starts `Reconcile` in these Regions immediately, and returns the Regions that were reached. A failed nudge is only
@@ -31,9 +31,9 @@ export const nudge = async (
  * when it recovers.
  */
 export const regionsToNudge = (
-  { here, datastore }: Omit<Subject, 'name'>,
+  { here, datastore }: Omit<DatastoreContext, 'name'>,
   evidence: Evidence | undefined,
 ): Region[] => {
-  const lost = evidence && verdictOf(evidence, 'primaryApi') === 'down' ? evidence.roles.primary : undefined;
+  const lost = evidence && getSourceVerdict(evidence, 'primaryApi') === 'down' ? evidence.roles.primary : undefined;
   return Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== lost);
 };

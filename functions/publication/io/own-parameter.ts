@@ -1,18 +1,18 @@
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import { AnotherRegionPromoted, PublicationFailed } from '../../contract/errors.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import { withTrueRoles } from '../../decision/promoted.ts';
+import { withActualRoles } from '../../decision/promoted.ts';
 import type { CallResult, GroupView, Ports } from '../../ports.ts';
-import type { Subject } from '../../state/observation.ts';
-import { type Previous, promotionTime, publishedOf } from '../../state/published-parameter.ts';
+import type { DatastoreContext } from '../../state/observation.ts';
+import { buildPublishedEndpoint, type PreviousPublication, promotionTime } from '../../state/published-parameter.ts';
 import { isStandalone, onlyPrimary } from '../../state/roles.ts';
 
-interface Publication extends Subject {
+interface Publication extends DatastoreContext {
   readonly intent: Intent;
   /** The current publication, as far as it could be read. */
-  readonly previous: Previous | undefined;
+  readonly previous: PreviousPublication | undefined;
 }
 
 /**
@@ -27,16 +27,16 @@ export const buildOwnParameter = async (
 ): Promise<PublishedEndpoint> => {
   const [group, member] = await Promise.all([
     topology.readGroup(here, datastore.globalReplicationGroupId),
-    topology.readMember(here, groupIdIn(datastore, here)),
+    topology.readMember(here, getReplicationGroupId(datastore, here)),
   ]);
   if (member.outcome !== 'answered') throw new PublicationFailed(`the endpoints could not be read: ${member.detail}`);
   const wasSeparated =
     intent.separateCalledAt !== undefined || (previous?.primaryRegion === here && previous.separated);
   const separated = isStandalone(member.value) && wasSeparated === true;
-  const roles = withTrueRoles(group, { intent, takesWrites: false, now: clock.now().getTime() });
-  if (!separated) refuseUnlessPrimary(here, roles, intent);
+  const roles = withActualRoles(group, { intent, acceptsWrites: false, now: clock.now().getTime() });
+  if (!separated) assertPrimary(here, roles, intent);
   const promotedAt = promotionTime(intent, previous);
-  return publishedOf(member.value, {
+  return buildPublishedEndpoint(member.value, {
     datastore: name,
     region: here,
     epoch: intent.epoch,
@@ -50,7 +50,7 @@ export const buildOwnParameter = async (
  * A view that reports the old primary, or no primary, may be stale, so `PublicationFailed` lets the caller read it
  * again. A view that reports a third Region is not stale.
  */
-const refuseUnlessPrimary = (here: Region, group: CallResult<GroupView>, { from }: Pick<Intent, 'from'>): void => {
+const assertPrimary = (here: Region, group: CallResult<GroupView>, { from }: Pick<Intent, 'from'>): void => {
   if (group.outcome !== 'answered') throw new PublicationFailed(`the roles could not be read: ${group.detail}`);
   const primary = onlyPrimary(group.value);
   if (primary === here) return;

@@ -7,20 +7,20 @@ import type { CallResult, Parameter, Ports } from '../../ports.ts';
 import { attemptOrUnknown, isThrottled, valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
-import { clusterNamedBy } from '../../state/named-cluster.ts';
+import { getPublishedCluster } from '../../state/named-cluster.ts';
 import {
-  canonical,
-  highestOf,
-  namesEndpointsOf,
+  canonicalJson,
+  getTargetHost,
+  matchesEndpoints,
   parsePublished,
   samePublished,
-  targetOf,
+  withHighestEpoch,
 } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
-import { type DifferingCopy, plainEdit } from '../edits.ts';
-import { addressCopiesOf, type Copied, type Copies, type Copy, copiesOf } from '../plain-copies.ts';
+import { type DifferingCopy, describePlainEdits } from '../edits.ts';
+import { type Copies, type Copy, type CopySource, listAddressCopies, listPlainCopies } from '../plain-copies.ts';
 
-interface Publication extends Copied, Pick<Copies, 'addsAddresses'> {
+interface Publication extends CopySource, Pick<Copies, 'addsAddresses'> {
   readonly here: Region;
   /**
    * If the value is already published, a plain parameter that has been edited since is left for the check that pages
@@ -55,7 +55,7 @@ export const publishParameter = async (ports: PublishPorts, publication: Publica
     const Failure = [PublicationFailed, ParameterEncrypted].find((each) => error instanceof each);
     if (!Failure || !(error instanceof Error)) throw error;
     // This message appears in the page, and operators need the endpoint to point clients to it manually.
-    throw new Failure(`${error.message}; the endpoint is ${targetOf(publication.parameter)}`, { cause: error });
+    throw new Failure(`${error.message}; the endpoint is ${getTargetHost(publication.parameter)}`, { cause: error });
   }
 };
 
@@ -71,7 +71,7 @@ const readAndWrite = async (ports: PublishPorts, publication: Publication): Prom
       await writePlainCopies(parameters, { ...publication, editedAfter });
       return current.version;
     }
-    const version = await writeParameter(parameters, name, canonical(parameter));
+    const version = await writeParameter(parameters, name, canonicalJson(parameter));
     const before = read.outcome === 'answered' ? (read.value?.version ?? 0) : 0;
     if (version === before + 1) {
       await writePlainCopies(parameters, { here, datastore, parameter });
@@ -97,9 +97,9 @@ const restoreHigher = async (
     .flatMap((result) => valueIfAnswered(parsePublished(result, parameter.datastore)) ?? [])
     .filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) > 0);
   const areReal = await Promise.all(higher.map((value) => hasRealEndpoints(ports, value, publication)));
-  const highest = highestOf(higher.filter((_, index) => areReal[index]));
+  const highest = withHighestEpoch(higher.filter((_, index) => areReal[index]));
   if (!highest) return;
-  await writeParameter(parameters, name, canonical(highest));
+  await writeParameter(parameters, name, canonicalJson(highest));
   throw superseded(highest, parameter);
 };
 
@@ -114,9 +114,9 @@ const hasRealEndpoints = async (
   };
   if (isReported(value, [...reported, { ...parameter, region: parameter.primaryRegion }])) return true;
   if (!(value.primaryRegion in datastore.replicationGroups)) return false;
-  const { region, id } = clusterNamedBy(datastore, value);
+  const { region, id } = getPublishedCluster(datastore, value);
   const member = valueIfAnswered(await topology.readMember(region, id));
-  return member !== undefined && namesEndpointsOf(value, member, value.tls);
+  return member !== undefined && matchesEndpoints(value, member, value.tls);
 };
 
 const superseded = (published: PublishedEndpoint, parameter: PublishedEndpoint): Superseded =>
@@ -166,23 +166,23 @@ export const writePlainCopies = async (
   parameters: Ports['parameters'],
   { editedAfter, addsAddresses, ...publication }: Publication & { readonly editedAfter?: Date | undefined },
 ): Promise<void> => {
-  const addresses = addressCopiesOf(publication);
-  const copies = addsAddresses ? addresses : [...addresses, ...copiesOf(publication)];
+  const addresses = listAddressCopies(publication);
+  const copies = addsAddresses ? addresses : [...addresses, ...listPlainCopies(publication)];
   const found =
     addsAddresses || hasServices(publication.datastore)
       ? await Promise.all(copies.map(({ name }) => parameters.read(publication.here, name)))
       : [];
   for (const [index, copy] of copies.entries()) {
     const read = found[index];
-    const { value: held, changedAt } = { ...(read && valueIfAnswered(read)) };
-    if (held === copy.value || (editedAfter && changedAt && changedAt > editedAfter)) continue;
+    const { value: currentValue, changedAt } = { ...(read && valueIfAnswered(read)) };
+    if (currentValue === copy.value || (editedAfter && changedAt && changedAt > editedAfter)) continue;
     try {
       await writeParameter(parameters, copy.name, copy.value);
     } catch (error) {
       // A user's SecureString with the same name must not prevent the hosts from being written.
-      const isUsers = error instanceof ParameterEncrypted && addresses.includes(copy);
+      const isUserOwned = error instanceof ParameterEncrypted && addresses.includes(copy);
       // After an upgrade, all caches write in the same second. The next pass writes whatever remains.
-      if (!isUsers && !(addsAddresses && isThrottled(Object(error).cause))) throw error;
+      if (!isUserOwned && !(addsAddresses && isThrottled(Object(error).cause))) throw error;
     }
   }
 };
@@ -200,10 +200,10 @@ export const compareCopies = async (
   }: Omit<Publication, 'parameter'> & { readonly parameter: PublishedEndpoint | undefined },
 ): Promise<Copies> => {
   if (!parameter) return { differ: false };
-  const read: Read = (name) => parameters.read(here, name);
+  const read: ReadParameter = (name) => parameters.read(here, name);
   const compared = await Promise.all([
-    ...addressCopiesOf({ datastore, parameter }).map((copy) => compareAddress(read, copy)),
-    ...copiesOf({ datastore, parameter }).map((copy) => compareCopy(read, copy)),
+    ...listAddressCopies({ datastore, parameter }).map((copy) => compareAddress(read, copy)),
+    ...listPlainCopies({ datastore, parameter }).map((copy) => compareCopy(read, copy)),
   ]);
   const differing = compared.filter((each) => each !== undefined);
   if (differing.length === 0) return { differ: false };
@@ -214,31 +214,31 @@ export const compareCopies = async (
   const changed = differing.filter(({ isNew }) => !isNew);
   if (changed.length === 0) return { differ: true, addsAddresses: true };
   const publishedAt = valueIfAnswered(endpoint)?.changedAt;
-  return { differ: true, edit: plainEdit(changed, { datastore: parameter.datastore, publishedAt }) };
+  return { differ: true, edit: describePlainEdits(changed, { datastore: parameter.datastore, publishedAt }) };
 };
 
-type Read = (name: string) => Promise<CallResult<Parameter | undefined>>;
+type ReadParameter = (name: string) => Promise<CallResult<Parameter | undefined>>;
 
 /** `isNew`: the parameter has never had the expected value. */
-type Compared = (DifferingCopy & { readonly isNew?: boolean }) | undefined;
+type CopyComparison = (DifferingCopy & { readonly isNew?: boolean }) | undefined;
 
-const compareCopy = async (read: Read, { name, value }: Copy): Promise<Compared> => {
+const compareCopy = async (read: ReadParameter, { name, value }: Copy): Promise<CopyComparison> => {
   const result = await read(name);
   return result.outcome === 'answered' && result.value?.value !== value ? { name, found: result.value } : undefined;
 };
 
 /** One call can read ten names. */
-const maxEarlier = 10;
+const maxEarlierVersions = 10;
 
 /**
  * The user may have had a parameter with this name before the upgrade, so a different value only counts as an edit if
  * an earlier version had our value. A SecureString is left alone.
  */
-const compareAddress = async (read: Read, copy: Copy): Promise<Compared> => {
+const compareAddress = async (read: ReadParameter, copy: Copy): Promise<CopyComparison> => {
   const differing = await compareCopy(read, copy);
   if (!differing || differing.found?.isEncrypted) return undefined;
   const last = (differing.found?.version ?? 1) - 1;
-  const versions = Array.from({ length: Math.min(maxEarlier, last) }, (_, index) => last - index);
+  const versions = Array.from({ length: Math.min(maxEarlierVersions, last) }, (_, index) => last - index);
   const earlier = await Promise.all(versions.map((version) => read(`${copy.name}:${version}`)));
   if (earlier.some((each) => valueIfAnswered(each)?.value === copy.value)) return differing;
   // A repair could hide an edit that only the unread versions would reveal.

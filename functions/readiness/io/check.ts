@@ -1,4 +1,4 @@
-import type { Obstacle, ReconcileMemory } from '../../contract/journal.ts';
+import type { FailoverBlocker, ReconcileMemory } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Ports } from '../../ports.ts';
@@ -27,7 +27,7 @@ export interface ReadinessInput {
 }
 
 /** Checks one prerequisite of the next failover. Rejects if it cannot be read. */
-export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => Promise<readonly Obstacle[]>;
+export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => Promise<readonly FailoverBlocker[]>;
 
 /** Whether this Region may have to take over, and therefore needs evidence of an outage. */
 export const isStandby = ({ observation }: ReadinessInput): boolean =>

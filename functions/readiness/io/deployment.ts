@@ -1,8 +1,8 @@
-import { awayOf, rehearsed } from '../../contract/game-day-setup.ts';
+import { getGameDayTarget, rehearsalKeys } from '../../contract/game-day-setup.ts';
 import { isPromotion } from '../../contract/journal.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { dateOf, dayMs, durationOf } from '../../shared/time.ts';
-import { automationInForce, describeSwitch, mayAct, switchOf } from '../../state/automation-switch.ts';
+import { dayMs, formatDateTime, formatDuration } from '../../shared/time.ts';
+import { describeSwitch, getEffectiveAutomation, mayAct, parseSwitch } from '../../state/automation-switch.ts';
 import type { ReadinessCheck } from './check.ts';
 import { finding, isStandby } from './check.ts';
 
@@ -12,17 +12,20 @@ import { finding, isStandby } from './check.ts';
  */
 export const checkDeployments: ReadinessCheck = async ({ functions }, input) => {
   const { settings, observation } = input;
-  const own = settings.deployment;
-  if (own === undefined) return [];
+  const local = settings.deployment;
+  if (local === undefined) return [];
   const others = Object.keys(observation.datastore.replicationGroups).filter((region) => region !== observation.here);
   const findings = others.map(async (region) => {
-    const theirs = await attemptOrUnknown(() => functions.deploymentIn(region));
-    if (theirs.outcome !== 'answered') {
+    const remote = await attemptOrUnknown(() => functions.getDeploymentId(region));
+    if (remote.outcome !== 'answered') {
       const detail = `nothing is deployed in ${region}, so it cannot take over and its clients will not follow a failover`;
-      return theirs.code === 'ResourceNotFoundException' ? finding('DeploymentsDiffer', detail) : [];
+      return remote.code === 'ResourceNotFoundException' ? finding('DeploymentsDiffer', detail) : [];
     }
-    if (theirs.value === own || !isStandby(input)) return [];
-    return finding('DeploymentsDiffer', `${region} runs ${differenceOf(theirs.value, own)} from ${observation.here}`);
+    if (remote.value === local || !isStandby(input)) return [];
+    return finding(
+      'DeploymentsDiffer',
+      `${region} runs ${describeDeploymentDifference(remote.value, local)} from ${observation.here}`,
+    );
   });
   return (await Promise.all(findings)).flat();
 };
@@ -35,22 +38,22 @@ export const checkStandbys: ReadinessCheck = async ({ functions }, input) => {
   if (isStandby(input)) return [];
   const others = [...groups].flatMap(([region, { outcome }]) => (region !== here && outcome !== 'dark' ? region : []));
   const findings = others.map(async (region) => {
-    const theirs = await attemptOrUnknown(() => functions.obstaclesIn(region, name));
-    if (theirs.outcome === 'answered')
-      return theirs.value.flatMap(({ reason, detail }) =>
+    const remote = await attemptOrUnknown(() => functions.listFailoverBlockers(region, name));
+    if (remote.outcome === 'answered')
+      return remote.value.flatMap(({ reason, detail }) =>
         reason === 'NobodyIsPaged' || reason === 'StandbySilent' ? finding('StandbySilent', detail) : [],
       );
     // This case is reported as `DeploymentsDiffer`.
-    if (theirs.code === 'ResourceNotFoundException') return [];
-    return finding('StandbySilent', `Reconcile in ${region} is not responding: ${theirs.detail}`);
+    if (remote.code === 'ResourceNotFoundException') return [];
+    return finding('StandbySilent', `Reconcile in ${region} is not responding: ${remote.detail}`);
   });
   return (await Promise.all(findings)).flat();
 };
 
-/** The format is `<configuration>/<code>`. See `deploymentOf` in `infra/`. */
-const differenceOf = (theirs: string | undefined, own: string): string => {
-  const [configuration, code] = (theirs ?? '').split('/');
-  const [ownConfiguration, ownCode] = own.split('/');
+/** The format is `<configuration>/<code>`. See `deploymentFingerprint` in `infra/`. */
+const describeDeploymentDifference = (remote: string | undefined, local: string): string => {
+  const [configuration, code] = (remote ?? '').split('/');
+  const [ownConfiguration, ownCode] = local.split('/');
   if (configuration === ownConfiguration) return 'a different version';
   return code === ownCode ? 'a different configuration' : 'a different version or configuration';
 };
@@ -59,7 +62,7 @@ const differenceOf = (theirs: string | undefined, own: string): string => {
  * A standard account has a quota of 1,000 concurrent executions, 100 of which cannot be reserved. Only new accounts
  * have less. https://docs.aws.amazon.com/lambda/latest/dg/configuration-concurrency.html
  */
-const ordinaryConcurrency = 100;
+const minConcurrency = 100;
 
 /**
  * All functions in the account share this quota. During an outage, application functions could leave no concurrency for
@@ -68,7 +71,7 @@ const ordinaryConcurrency = 100;
 export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { here } }) => {
   // A quota that cannot be read must not hide the other findings.
   const count = valueIfAnswered(await attemptOrUnknown(() => functions.concurrency()));
-  if (count === undefined || count >= ordinaryConcurrency) return [];
+  if (count === undefined || count >= minConcurrency) return [];
   return finding(
     'LittleConcurrency',
     `this account can run only ${count} concurrent Lambda executions in ${here}, including the ones that a failover needs`,
@@ -83,7 +86,7 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
   const { here, name, datastore, readAt } = observation;
   const configured = datastore.policy.automation;
   const read = await parameters.readSwitch(here, name);
-  const inForce = automationInForce(configured, { read, now: new Date(readAt) });
+  const inForce = getEffectiveAutomation(configured, { read, now: new Date(readAt) });
   const parameter = valueIfAnswered(read);
   const changedAt = parameter?.changedAt?.getTime() ?? readAt;
   const isForgotten =
@@ -91,11 +94,11 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
     !mayAct(inForce.automation) &&
     inForce.automation !== 'unreadable' &&
     readAt - changedAt > dayMs;
-  const asked = switchOf(parameter?.value.trim() ?? '');
-  if (!isForgotten || typeof asked === 'string' || asked.until !== undefined) return [];
+  const setting = parseSwitch(parameter?.value.trim() ?? '');
+  if (!isForgotten || typeof setting === 'string' || setting.until !== undefined) return [];
   return finding(
     'SwitchForgotten',
-    `unchanged since ${dateOf(changedAt)}, the automation switch is ${describeSwitch(inForce)}`,
+    `unchanged since ${formatDateTime(changedAt)}, the automation switch is ${describeSwitch(inForce)}`,
   );
 };
 
@@ -118,7 +121,7 @@ export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) =>
   const { here, name, incident } = input.observation;
   const { intent } = incident;
   if (!isStandby(input) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
-  if ((await journal.readNote(name, rehearsed.promotion)) !== undefined) return [];
+  if ((await journal.readNote(name, rehearsalKeys.promotion)) !== undefined) return [];
   return finding(
     'PromotionUntried',
     `the journal in ${here} has no record of a promotion, so the permission to promote is untested`,
@@ -133,14 +136,14 @@ const overdueMs = 90 * dayMs;
 /** Only the Region that runs game days has their results. */
 export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation }) => {
   const { here, name, datastore, readAt } = observation;
-  if (awayOf(datastore) !== here) return [];
+  if (getGameDayTarget(datastore) !== here) return [];
   const [gameDay, alarm] = await Promise.all([
-    journal.readNote(name, rehearsed.gameDay),
-    journal.readNote(name, rehearsed.alarm),
+    journal.readNote(name, rehearsalKeys.gameDay),
+    journal.readNote(name, rehearsalKeys.alarm),
   ]);
   const isOld = (at: string | undefined): boolean => at === undefined || readAt - Date.parse(at) > overdueMs;
-  const what = [...(isOld(gameDay) ? ['no game day passed'] : []), ...(isOld(alarm) ? ['no alarm was tested'] : [])];
-  return what.length === 0
+  const missing = [...(isOld(gameDay) ? ['no game day passed'] : []), ...(isOld(alarm) ? ['no alarm was tested'] : [])];
+  return missing.length === 0
     ? []
-    : finding('RehearsalOverdue', `in the last ${durationOf(overdueMs)}, ${what.join(' and ')}`);
+    : finding('RehearsalOverdue', `in the last ${formatDuration(overdueMs)}, ${missing.join(' and ')}`);
 };

@@ -1,8 +1,8 @@
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Region } from '../../contract/region.ts';
 import type { MemberView } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { primaryIn } from '../../state/roles.ts';
+import { getReportedPrimary } from '../../state/roles.ts';
 import { differencesBetween, type Member, tooFewReplicas } from '../members.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
 import { finding, isStandby } from './check.ts';
@@ -14,21 +14,21 @@ import { finding, isStandby } from './check.ts';
  */
 export const checkMembers: ReadinessCheck = async (ports, input) => {
   const { here, groups, member } = input.observation;
-  const [own, primary] = [valueIfAnswered(member), primaryIn(groups.get(here))];
-  const known = (input.memory?.obstacles ?? []).flatMap(({ reason, detail }) =>
+  const [local, primary] = [valueIfAnswered(member), getReportedPrimary(groups.get(here))];
+  const previous = (input.memory?.obstacles ?? []).flatMap(({ reason, detail }) =>
     reason === 'StandbyDiffers' ? finding(reason, detail) : [],
   );
-  if (!own || primary === undefined) return isStandby(input) ? known : [];
+  if (!local || primary === undefined) return isStandby(input) ? previous : [];
   if (primary === here) {
-    const lack = await replicasLacking(ports, input, own);
-    return lack === undefined ? [] : finding('NotRedundant', lack);
+    const shortage = await findReplicaShortage(ports, input, local);
+    return shortage === undefined ? [] : finding('NotRedundant', shortage);
   }
-  const [lack, differences] = await Promise.all([
-    replicasLacking(ports, input, own),
-    compare(ports, input, { own, primary }),
+  const [shortage, differences] = await Promise.all([
+    findReplicaShortage(ports, input, local),
+    compare(ports, input, { own: local, primary }),
   ]);
-  if (differences === undefined && known.length > 0) return known;
-  const all = [...(differences ?? []), ...(lack === undefined ? [] : [lack])];
+  if (differences === undefined && previous.length > 0) return previous;
+  const all = [...(differences ?? []), ...(shortage === undefined ? [] : [shortage])];
   return all.length === 0 ? [] : finding('StandbyDiffers', all.join('; '));
 };
 
@@ -36,7 +36,7 @@ export const checkMembers: ReadinessCheck = async (ports, input) => {
  * `INFO` shows only whether the parameter is set, and ElastiCache does not allow `CONFIG`, so the value comes from the
  * API.
  */
-const replicasLacking = async (
+const findReplicaShortage = async (
   { clusterSettings }: ReadinessPorts,
   { observation: { here, datastore } }: ReadinessInput,
   { shards, nodes: [node] }: MemberView,
@@ -50,15 +50,15 @@ const replicasLacking = async (
 const compare = async (
   { clusterSettings }: ReadinessPorts,
   { observation: { here, groups, datastore } }: ReadinessInput,
-  { own, primary }: { readonly own: MemberView; readonly primary: Region },
+  { own: local, primary }: { readonly own: MemberView; readonly primary: Region },
 ): Promise<readonly string[] | undefined> => {
   if (groups.get(primary)?.outcome !== 'answered') return undefined;
-  const theirs = await clusterSettings.memberOf(primary, groupIdIn(datastore, primary));
-  if (!theirs) return undefined;
+  const remote = await clusterSettings.memberOf(primary, getReplicationGroupId(datastore, primary));
+  if (!remote) return undefined;
   const withUsers = async (region: Region, view: MemberView): Promise<Member> => {
     const users = await Promise.all((view.userGroups ?? []).map((id) => clusterSettings.usersOf(region, id)));
     return { ...view, region, users: users.flat() };
   };
-  const [there, standby] = await Promise.all([withUsers(primary, theirs), withUsers(here, own)]);
-  return differencesBetween({ primary: there, standby }, datastore);
+  const [primaryMember, standby] = await Promise.all([withUsers(primary, remote), withUsers(here, local)]);
+  return differencesBetween({ primary: primaryMember, standby }, datastore);
 };

@@ -1,17 +1,17 @@
-import { groupIdIn } from '../../contract/config-regions.ts';
-import { namesIn } from '../../contract/deployment.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
+import { deploymentNames } from '../../contract/deployment.ts';
 import { names } from '../../contract/names.ts';
-import { lastingFallbackSince } from '../../health/check-times.ts';
+import { persistentFallbackSince } from '../../health/check-times.ts';
 import { readClientAlarms } from '../../health/io/gather.ts';
-import { isCutOff } from '../../health/signs.ts';
+import { isCutOff } from '../../health/signals.ts';
 import { standbyDown } from '../../health/standby.ts';
 import type { Finding } from '../../problems/problem.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { whyFailed } from '../../shared/redis-errors.ts';
-import { dateOf, minuteMs } from '../../shared/time.ts';
+import { describeCommandFailure } from '../../shared/redis-errors.ts';
+import { formatDateTime, minuteMs } from '../../shared/time.ts';
 import { highestPublished } from '../../state/published-parameter.ts';
-import { whyUnusable } from '../client-alarms.ts';
-import { doLoginsDiffer } from '../logins.ts';
+import { findClientAlarmProblem } from '../client-alarms.ts';
+import { doCredentialsDiffer } from '../credentials.ts';
 import type { ReadinessCheck } from './check.ts';
 import { finding, isStandby, publishedForMs } from './check.ts';
 
@@ -20,7 +20,7 @@ export const checkPaging: ReadinessCheck = async ({ subscribers }, { settings })
   if ((await subscribers.count()) > 0) return [];
   return finding(
     'NobodyIsPaged',
-    `the topic ${namesIn(settings.config).topic} in ${settings.region} has no confirmed subscription`,
+    `the topic ${deploymentNames(settings.config).topic} in ${settings.region} has no confirmed subscription`,
   );
 };
 
@@ -31,7 +31,7 @@ export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
   const [found, ageMs] = await Promise.all([readClientAlarms(ports, datastore), publishedForMs(ports, input)]);
   return found.flatMap((alarm, index) => {
     const name = `${datastore.clientAlarms[index]?.name} in ${alarm.region}`;
-    const detail = whyUnusable(alarm, { name, mayLackData: ageMs <= firstDataMs });
+    const detail = findClientAlarmProblem(alarm, { name, mayLackData: ageMs <= firstDataMs });
     return detail === undefined ? [] : finding('ClientAlarmMissing', detail);
   });
 };
@@ -42,7 +42,7 @@ export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
   const { datastore } = input.observation;
   const primary = highestPublished(input.observation)?.primaryRegion;
   if (config.witness === undefined || primary === undefined || !isStandby(input)) return [];
-  const replicationGroupId = groupIdIn(datastore, primary);
+  const replicationGroupId = getReplicationGroupId(datastore, primary);
   const result = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
   return result.outcome === 'answered'
     ? []
@@ -59,19 +59,19 @@ export const checkReach: ReadinessCheck = async (_, input) => {
   // The test write went to the primary that this Region publishes, which may still be the old one after a failover.
   const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
   if (!isStandby(input) || !isCurrent) return [];
-  if (!remote || remote.wrote || remote.cutShort === 'working' || doLoginsDiffer(input.observation)) return [];
+  if (!remote || remote.wrote || remote.cutShort === 'working' || doCredentialsDiffer(input.observation)) return [];
   const hint = isCutOff(remote) ? '. If the Regions have no network path, set reachesOthers to false' : '';
   return finding(
     'PrimaryOutOfReach',
-    `${primary} does not accept writes from the network in ${remote.delegatedTo ?? here}: ${whyFailed(remote)}${hint}`,
+    `${primary} does not accept writes from the network in ${remote.delegatedTo ?? here}: ${describeCommandFailure(remote)}${hint}`,
   );
 };
 
 /** Without its queue, `Probe` sleeps between checks, which costs more and leaves gaps between invocations. */
 export const checkQueue: ReadinessCheck = async (_, { observation: { here, probe } }) => {
-  const since = lastingFallbackSince(probe);
+  const since = persistentFallbackSince(probe);
   if (since === undefined) return [];
-  return finding('QueueSilent', `the Probe queue in ${here} has not started a check since ${dateOf(since)}`);
+  return finding('QueueSilent', `the Probe queue in ${here} has not started a check since ${formatDateTime(since)}`);
 };
 
 /** After a first deployment, or in a Region that has just become a secondary, the alarms have no data yet. */

@@ -12,21 +12,28 @@ import { isStandby, type ReadinessCheck, type ReadinessPorts } from './check.ts'
  */
 export const checkReplication: ReadinessCheck = async (ports, input) => {
   const { observation, memory } = input;
-  const isInDoubt = isStandby(input) && seemsBehind(observation);
-  const read = isInDoubt ? await attemptOrUnknown(() => readPrimary(ports, observation)) : undefined;
-  return replicationFindings(observation, { known: memory?.obstacles ?? [], ofPrimary: valueIfAnswered(read) ?? [] });
+  const mayBeBehind = isStandby(input) && seemsBehind(observation);
+  const read = mayBeBehind ? await attemptOrUnknown(() => readPrimary(ports, observation)) : undefined;
+  return replicationFindings(observation, {
+    known: memory?.obstacles ?? [],
+    primaryShards: valueIfAnswered(read) ?? [],
+  });
 };
 
 const readPrimary = async (
   { functions, secrets }: ReadinessPorts,
-  { here, name, datastore, ownParameter }: Observation,
+  { here, name, datastore, localParameter }: Observation,
 ): Promise<readonly ShardReading[]> => {
-  if (!ownParameter || ownParameter.doubt !== undefined) return [];
-  const { primaryRegion: primary } = ownParameter;
+  if (!localParameter || localParameter.doubt !== undefined) return [];
+  const { primaryRegion: primary } = localParameter;
   const credentials = await secrets.credentials(name, primary);
-  const target = publishedTarget(ownParameter, { access: datastore.access, credentials });
+  const target = publishedTarget(localParameter, { access: datastore.access, credentials });
   if (!target) return [];
-  const there = hasPath(datastore, { from: here, to: primary }) ? undefined : primary;
-  const answer = await functions.touch(name, { datastore: name, local: { target, beat: false, canary: false } }, there);
-  return answer.local?.shards ?? [];
+  const remoteRegion = hasPath(datastore, { from: here, to: primary }) ? undefined : primary;
+  const response = await functions.touch(
+    name,
+    { datastore: name, local: { target, beat: false, canary: false } },
+    remoteRegion,
+  );
+  return response.local?.shards ?? [];
 };

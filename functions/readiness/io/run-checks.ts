@@ -1,13 +1,13 @@
-import type { Obstacle } from '../../contract/journal.ts';
-import { obstaclesIn } from '../../problems/memory.ts';
+import type { FailoverBlocker } from '../../contract/journal.ts';
+import { listFailoverBlockers } from '../../problems/memory.ts';
 import type { Finding } from '../../problems/problem.ts';
 import { checkTakeover } from '../../publication/io/canary.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { wasTooSlow } from '../function-memory.ts';
-import { isOfReplication } from '../replication.ts';
+import { isReplicationProblem } from '../replication.ts';
 import type { RecordReadiness } from './caches.ts';
-import { checkAddress, checkCaches, checkChange, checkDnsRecord, checkLogins } from './caches.ts';
+import { checkAddress, checkCaches, checkChange, checkCredentials, checkDnsRecord } from './caches.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
 import { finding } from './check.ts';
 import {
@@ -31,7 +31,7 @@ const checks: readonly ReadinessCheck[] = [
   checkTrigger,
   checkQueue,
   checkReplication,
-  checkLogins,
+  checkCredentials,
   checkCaches,
   checkMembers,
   checkSwitch,
@@ -65,8 +65,8 @@ const fallible = new Map<unknown, readonly [Finding['reason'], reads: string]>([
 export const checkReadiness = async (
   ports: ReadinessPorts,
   { skipsDns, ...input }: ReadinessInput & { readonly skipsDns?: boolean },
-): Promise<Checked> => {
-  const failed = (check: unknown, error: unknown): readonly Obstacle[] => {
+): Promise<ReadinessResult> => {
+  const failed = (check: unknown, error: unknown): readonly FailoverBlocker[] => {
     const [own, reads = 'what it needs'] = fallible.get(check) ?? [];
     const known = (input.memory?.obstacles ?? []).filter(({ reason }) => reason === own);
     return [...known, ...finding('CheckFailed', `a check could not read ${reads}: ${describeError(error)}`)];
@@ -83,10 +83,10 @@ export const checkReadiness = async (
   return { ...record, findings: [...record.findings, ...others.flat()] };
 };
 
-type Checked = Pick<RecordReadiness, 'isTtlTooLong'> & { readonly findings: readonly Obstacle[] };
+type ReadinessResult = Pick<RecordReadiness, 'isTtlTooLong'> & { readonly findings: readonly FailoverBlocker[] };
 
 /** The findings that a cutover or a game day may resolve, and whose checks cost no more than a read in this Region. */
-const cheap: ReadonlyMap<string, ReadinessCheck> = new Map<Finding['reason'], ReadinessCheck>([
+const cheapChecks: ReadonlyMap<string, ReadinessCheck> = new Map<Finding['reason'], ReadinessCheck>([
   ['StandbyUnfit', checkCaches],
   ['NoStandby', checkCaches],
   ['StandbyAway', checkCaches],
@@ -103,26 +103,29 @@ const cheap: ReadonlyMap<string, ReadinessCheck> = new Map<Finding['reason'], Re
  * that a cheap check no longer detects. If that check fails, the finding is kept, and the next full check reports the
  * failure.
  */
-export const checkCheaply = async (ports: ReadinessPorts, input: ReadinessInput): Promise<readonly Obstacle[]> => {
+export const runCheapChecks = async (
+  ports: ReadinessPorts,
+  input: ReadinessInput,
+): Promise<readonly FailoverBlocker[]> => {
   const others = (input.memory?.obstacles ?? []).filter(
-    (one) => !isOfReplication(one) && one.reason !== 'LoginsDiffer',
+    (one) => !isReplicationProblem(one) && one.reason !== 'LoginsDiffer',
   );
   const kept = [...Map.groupBy(others, ({ reason }) => reason)].map(async ([reason, known]) => {
-    const found = valueIfAnswered(await attemptOrUnknown(async () => cheap.get(reason)?.(ports, input)));
+    const found = valueIfAnswered(await attemptOrUnknown(async () => cheapChecks.get(reason)?.(ports, input)));
     return found?.filter((one) => one.reason === reason) ?? known;
   });
-  return (await Promise.all([checkReplication(ports, input), checkLogins(ports, input), ...kept])).flat();
+  return (await Promise.all([checkReplication(ports, input), checkCredentials(ports, input), ...kept])).flat();
 };
 
 /**
  * Used by dry runs. While clients can write, everything is rechecked, so that an operator sees immediately whether a
  * problem is resolved. There is no time for that during an outage, so it returns the last result from `Reconcile`.
  */
-export const readinessNow = async (
+export const getCurrentReadiness = async (
   ports: ReadinessPorts,
   { isServed, ...input }: ReadinessInput & { readonly isServed: boolean },
-): Promise<readonly Obstacle[]> => {
+): Promise<readonly FailoverBlocker[]> => {
   const { memory } = input.observation;
-  if (!isServed && !wasTooSlow(input.observation)) return obstaclesIn(memory);
-  return obstaclesIn(memory, (await checkReadiness(ports, input)).findings);
+  if (!isServed && !wasTooSlow(input.observation)) return listFailoverBlockers(memory);
+  return listFailoverBlockers(memory, (await checkReadiness(ports, input)).findings);
 };

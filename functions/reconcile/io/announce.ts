@@ -2,31 +2,31 @@ import type { Epoch } from '../../contract/epoch.ts';
 import { hasWritableNode } from '../../decision/replication.ts';
 import { findings } from '../../problems/catalogue.ts';
 import type { Problem } from '../../problems/problem.ts';
-import { falseEpochIn, isAheadOfClock, whyUnannounced } from '../../publication/announcement.ts';
+import { detectFalseEpoch, findAnnouncementProblem, isAheadOfClock } from '../../publication/announcement.ts';
 import { announce } from '../../publication/io/announce.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { announcementIn, takesWrites } from '../../state/own-region.ts';
+import { acceptsWrites, getAnnouncement } from '../../state/local-region.ts';
 import { isOwnPublication } from '../../state/successor.ts';
-import type { Planned, ReconcilePorts } from '../pass.ts';
-import { epochToFenceWith } from '../replaced.ts';
-import { keyOfSeparated, mayOverruleKey } from '../wrong-key.ts';
+import type { PlannedPass, ReconcilePorts } from '../pass.ts';
+import { getFencingEpoch } from '../replaced.ts';
+import { findKeyToSeparatedCluster, mayOverruleKey } from '../wrong-key.ts';
 
 /**
  * Writes the successor's epoch to the key in a replaced primary that still accepts writes, so that clients that can
  * reach only this cache stop writing to it. Returns the key's resulting epoch, if it was read. Never rejects.
  */
-export const announceSuccessor = async (ports: ReconcilePorts, planned: Planned): Promise<Epoch | undefined> => {
+export const announceSuccessor = async (ports: ReconcilePorts, planned: PlannedPass): Promise<Epoch | undefined> => {
   const { observation } = planned;
-  const { here, name, datastore, ownParameter, probe } = observation;
-  const published = epochToFenceWith(planned);
-  if (!published) return announcementIn(observation.touch)?.epoch;
+  const { here, name, datastore, localParameter, probe } = observation;
+  const published = getFencingEpoch(planned);
+  if (!published) return getAnnouncement(observation.touch)?.epoch;
   const member = valueIfAnswered(observation.member);
   // A Region's cache may recover before its ElastiCache API. In that case, only the parameter has the cache's address.
-  const isUnread = !member && ownParameter?.primaryRegion === here;
-  const cache = isUnread ? { ownParameter } : { member };
+  const isUnread = !member && localParameter?.primaryRegion === here;
+  const cache = isUnread ? { localParameter } : { member };
   const touch = isUnread ? await touchCaches(ports, { here, name, datastore, ...cache }) : observation.touch;
-  const found = announcementIn(touch);
+  const found = getAnnouncement(touch);
   if (!found || !hasWritableNode({ touch, probe })) return found?.epoch;
   // An operator who sends clients back to this Region derives the epoch from the clock. A false epoch would keep
   // clients here forever.
@@ -39,11 +39,11 @@ export const announceSuccessor = async (ports: ReconcilePorts, planned: Planned)
  * Keeps the key in this Region's cache in sync with the parameter, and returns any remaining problem. A cache that
  * still accepts writes after a separation also gets the key, which keeps new clients away from it. Never rejects.
  */
-export const keepAnnounced = async (ports: ReconcilePorts, planned: Planned): Promise<Problem | undefined> => {
+export const keepAnnounced = async (ports: ReconcilePorts, planned: PlannedPass): Promise<Problem | undefined> => {
   const { action, observation } = planned;
-  const found = announcementIn(observation.touch);
-  if (!found || !takesWrites(observation)) return undefined;
-  if (action.kind === 'hold' && action.reason === 'NotAMember') return keyOfSeparated(observation, found);
+  const found = getAnnouncement(observation.touch);
+  if (!found || !acceptsWrites(observation)) return undefined;
+  if (action.kind === 'hold' && action.reason === 'NotAMember') return findKeyToSeparatedCluster(observation, found);
   if (action.kind !== 'settled' || !action.parameter) return undefined;
   const published = action.parameter.epoch;
   if (published.region !== observation.here && !isOwnPublication(observation, published)) return undefined;
@@ -53,13 +53,13 @@ export const keepAnnounced = async (ports: ReconcilePorts, planned: Planned): Pr
     published,
     isCertain: mayOverruleKey(planned),
   });
-  const detail = whyUnannounced(announcement, published);
+  const detail = findAnnouncementProblem(announcement, published);
   if (detail === undefined)
     return published.region === observation.here
-      ? falseEpochIn(announcement, { published, now: observation.readAt })
+      ? detectFalseEpoch(announcement, { published, now: observation.readAt })
       : undefined;
   if (awaited.length === 0)
-    return keyOfSeparated(observation, announcement) ?? { reason: 'PrimaryNotAnnounced', detail };
+    return findKeyToSeparatedCluster(observation, announcement) ?? { reason: 'PrimaryNotAnnounced', detail };
   return {
     reason: 'PrimaryNotAnnounced',
     detail: `${detail}, because the deployment in ${awaited.join(' and ')} does not have announcePrimary enabled`,

@@ -13,21 +13,21 @@ import { sameEpoch } from '../../shared/epoch.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
 import { stopWhileOff } from '../../state/io/preconditions.ts';
-import { epochOfPass } from '../../state/next-epoch.ts';
+import { choosePassEpoch } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import {
   highestPublished,
+  otherMemberRegions,
   publishedHere,
   publishedHosts,
   rememberHosts,
-  rivals,
 } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
 import type { Hold, ReconcileAction } from '../action.ts';
-import type { Pass, Planned, ReconcilePorts } from '../pass.ts';
-import { stopIfConfiguredOtherwise } from './deployment-guard.ts';
+import type { Pass, PlannedPass, ReconcilePorts } from '../pass.ts';
+import { stopIfConfigurationDiffers } from './deployment-guard.ts';
 
-interface Work extends Planned {
+interface Work extends PlannedPass {
   readonly action: Exclude<ReconcileAction, Hold>;
   readonly pass: Pass;
 }
@@ -123,8 +123,8 @@ const repairDnsRecord = async (
   try {
     return await pointDnsRecord(ports, work, parameter);
   } catch (cause) {
-    const isNamed = cause instanceof RecordConflict || cause instanceof RecordBusy || cause instanceof Superseded;
-    throw isNamed ? cause : new RecordNotChanged({ datastore, parameter, cause });
+    const keepsName = cause instanceof RecordConflict || cause instanceof RecordBusy || cause instanceof Superseded;
+    throw keepsName ? cause : new RecordNotChanged({ datastore, parameter, cause });
   }
 };
 
@@ -134,10 +134,10 @@ const copy = async (ports: ReconcilePorts, observation: Observation, parameter: 
   try {
     await confirmEndpoints(ports, { datastore, parameter });
   } catch (error) {
-    const mine = publishedHere(observation);
-    if (!mine || !sameEpoch(mine.epoch, parameter.epoch)) throw error;
+    const local = publishedHere(observation);
+    if (!local || !sameEpoch(local.epoch, parameter.epoch)) throw error;
     // If the local copy is correct, the original was edited, and only the original's Region needs to correct it.
-    return confirmEndpoints(ports, { datastore, parameter: mine });
+    return confirmEndpoints(ports, { datastore, parameter: local });
   }
   await stopWhileOff(ports, observation);
   await publishParameter(ports, { here, datastore, parameter });
@@ -150,10 +150,10 @@ const acceptIntent = async (
   { pass, observation, memory }: Work,
   kind: Intent['kind'],
 ): Promise<Intent> => {
-  await stopIfConfiguredOtherwise(ports, pass, observation);
+  await stopIfConfigurationDiffers(ports, pass, observation);
   const { here } = observation;
   const intent = {
-    epoch: epochOfPass({ ...observation, memory }),
+    epoch: choosePassEpoch({ ...observation, memory }),
     owner: reconcileOwner(pass.requestId),
     from: here,
     to: here,
@@ -182,10 +182,10 @@ const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undef
   });
   await stopWhileOff(ports, observation);
   await publishParameter(ports, { here, datastore, parameter });
-  await ports.journal.noteProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
+  await ports.journal.recordProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
   await announcePublication(ports, observation, parameter);
   // Do not wait again for a Region that was unreachable a moment ago.
-  const regions = rivals(observation).filter((region) => published.get(region)?.outcome === 'answered');
+  const regions = otherMemberRegions(observation).filter((region) => published.get(region)?.outcome === 'answered');
   await nudge(ports, { regions, datastore: name });
   if (datastore.dns === 'none') return;
   await stopWhileOff(ports, observation);

@@ -1,9 +1,9 @@
 import { isPromotion } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
-import { mayLag, newestIntent } from '../../decision/promoted.ts';
+import { latestIntent, mayLag } from '../../decision/promoted.ts';
 import { hadNoEffect } from '../../failover/promotion-status.ts';
-import { recordEpochOf } from '../../health/io/gather.ts';
+import { getDnsEpoch } from '../../health/io/gather.ts';
 import type { Ports } from '../../ports.ts';
 import { nudge } from '../../publication/io/nudge.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
@@ -12,9 +12,9 @@ import { isRunOver } from '../../state/claim.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import { highestReadEpoch } from '../../state/journal-behind.ts';
 import type { Observation } from '../../state/observation.ts';
-import { primaryIn } from '../../state/roles.ts';
-import type { Observed, ReconcilePorts } from '../pass.ts';
-import { mayBeReplacedUnseen } from '../replaced.ts';
+import { getReportedPrimary } from '../../state/roles.ts';
+import type { ObservedPass, ReconcilePorts } from '../pass.ts';
+import { mayBeReplacedUndetected } from '../replaced.ts';
 
 /** The polling interval and deadline within a pass. Lambda ends the pass after 60 s, and the next pass continues. */
 const pollEveryMs = 5000;
@@ -28,13 +28,13 @@ const maxReturnWaitMs = dayMs;
  * then starts another pass in every responsive Region. Those passes cover only this datastore and never wait, because
  * invocations would otherwise multiply.
  */
-export const awaitPromotion = async (ports: ReconcilePorts, observed: Observed): Promise<void> => {
+export const awaitPromotion = async (ports: ReconcilePorts, observed: ObservedPass): Promise<void> => {
   const { here, name, groups, readFrom, datastore } = observed.observation;
   const waiting = regionsAwaitingRoles(observed);
-  if (waiting.length === 0 && (primaryIn(groups.get(here)) === here || !isLeftBehind(observed))) return;
+  if (waiting.length === 0 && (getReportedPrimary(groups.get(here)) === here || !isPromotionOrphaned(observed))) return;
   while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
     await ports.clock.sleep(pollEveryMs);
-    if (primaryIn(await ports.topology.readGroup(here, datastore.globalReplicationGroupId)) !== here) continue;
+    if (getReportedPrimary(await ports.topology.readGroup(here, datastore.globalReplicationGroupId)) !== here) continue;
     await nudge(ports, { regions: [here, ...waiting], follow: true, datastore: name });
     return;
   }
@@ -44,9 +44,9 @@ export const awaitPromotion = async (ports: ReconcilePorts, observed: Observed):
  * Returns the responsive Region that will not copy a parameter published ahead of the API until the API reports the new
  * roles. A failover run has ended by then, whereas a switchover run waits for the roles itself.
  */
-const regionsAwaitingRoles = ({ observation, isClaimed }: Observed): Region[] => {
+const regionsAwaitingRoles = ({ observation, isClaimed }: ObservedPass): Region[] => {
   const { here, groups, incident, ahead, readAt } = observation;
-  const intent = newestIntent(incident);
+  const intent = latestIntent(incident);
   if (!intent || (intent.kind === 'switchover' && isClaimed)) return [];
   const isDue = ahead !== undefined || mayLag(valueIfAnswered(groups.get(here)), intent, readAt);
   const isRecent = readAt - Date.parse(intent.calledAt) < maxPromotionWaitMs;
@@ -57,7 +57,7 @@ const regionsAwaitingRoles = ({ observation, isClaimed }: Observed): Region[] =>
  * Whether a promotion may be in progress without a run tracking it. A run's last function can still request one for a
  * minute after the run has ended.
  */
-const isLeftBehind = ({ observation, owner, intentOwner }: Observed): boolean => {
+const isPromotionOrphaned = ({ observation, owner, intentOwner }: ObservedPass): boolean => {
   const { incident, here, readAt, datastore, groups } = observation;
   const { claim, intent } = incident;
   if (owner === 'ended' && intent?.owner !== claim?.owner) return true;
@@ -72,16 +72,16 @@ const isLeftBehind = ({ observation, owner, intentOwner }: Observed): boolean =>
  * Waits for the replaced Region and starts its `Reconcile` as soon as it responds. Until its parameter points to the
  * new primary, its clients write to the old primary, and those writes are lost.
  */
-export const nudgeReturned = async (
+export const awaitReplacedRegion = async (
   ports: Pick<Ports, 'clock' | 'functions' | 'log' | 'parameters'>,
   { name, here, incident: { outage }, readFrom }: Observation,
 ): Promise<void> => {
   const region = outage?.replaced;
   if (region === undefined || readFrom - Date.parse(outage?.since ?? '') > maxReturnWaitMs) return;
   while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
-    const theirs = await readPublishedIn(ports, { region, name });
-    if (valueIfAnswered(theirs)?.primaryRegion === here) return;
-    const [reached] = theirs.outcome === 'answered' ? await nudge(ports, { regions: [region], follow: true }) : [];
+    const remote = await readPublishedIn(ports, { region, name });
+    if (valueIfAnswered(remote)?.primaryRegion === here) return;
+    const [reached] = remote.outcome === 'answered' ? await nudge(ports, { regions: [region], follow: true }) : [];
     if (reached !== undefined) return;
     await ports.clock.sleep(pollEveryMs);
   }
@@ -94,11 +94,11 @@ export const nudgeReturned = async (
  */
 export const awaitSuccessor = async (ports: ReconcilePorts, observation: Observation): Promise<void> => {
   const { here, name, datastore, readFrom } = observation;
-  if (datastore.dns === 'none' || !mayBeReplacedUnseen(observation)) return;
+  if (datastore.dns === 'none' || !mayBeReplacedUndetected(observation)) return;
   const request = { datastore: name, resolve: [names.epochRecord(datastore.dns.record)] };
   while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
     await ports.clock.sleep(pollEveryMs);
-    const inDns = recordEpochOf(await attemptOrUnknown(() => ports.functions.touch(name, request)), datastore);
+    const inDns = getDnsEpoch(await attemptOrUnknown(() => ports.functions.touch(name, request)), datastore);
     if (highestReadEpoch({ ...observation, recordEpoch: inDns })?.region === here) continue;
     await nudge(ports, { regions: [here], follow: true, datastore: name });
     return;

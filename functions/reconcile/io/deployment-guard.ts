@@ -1,7 +1,7 @@
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
-import { highestOf, namesEndpointsOf, refutedValue, targetOf } from '../../state/published-parameter.ts';
+import { getTargetHost, matchesEndpoints, refutedValue, withHighestEpoch } from '../../state/published-parameter.ts';
 import type { Pass, ReconcilePorts } from '../pass.ts';
 
 /** Another Region publishes a cluster that is not in this Region's configuration. */
@@ -15,27 +15,31 @@ class DeploymentsDiffer extends Error {
  * Datastore. They would keep moving all clients back and forth between the two clusters, so this Region waits until
  * both have the same configuration.
  */
-export const stopIfConfiguredOtherwise = async (
+export const stopIfConfigurationDiffers = async (
   { functions, topology }: Pick<ReconcilePorts, 'functions' | 'topology'>,
   { settings: { deployment }, datastore }: Pass,
   observation: Observation,
 ): Promise<void> => {
   // Include refuted values, because this Region refutes any cluster that is not in its configuration.
-  const parameter = highestOf(
+  const parameter = withHighestEpoch(
     [...observation.published.values()].map((each) => valueIfAnswered(each) ?? refutedValue(each)),
   );
   if (deployment === undefined || parameter === undefined || parameter.primaryRegion === observation.here) return;
   const { primaryRegion: region } = parameter;
   // Do not wait for an unresponsive Region, which cannot move clients back anyway.
   if (observation.groups.get(region)?.outcome !== 'answered') return;
-  const configured = valueIfAnswered(await topology.readMember(region, groupIdIn(datastore, region)));
-  if (configured === undefined || namesEndpointsOf(parameter, configured, parameter.tls)) return;
-  const theirs = await attemptOrUnknown(() => functions.deploymentIn(region));
-  if (theirs.outcome !== 'answered' || configurationOf(theirs.value) === configurationOf(deployment)) return;
+  const configured = valueIfAnswered(await topology.readMember(region, getReplicationGroupId(datastore, region)));
+  if (configured === undefined || matchesEndpoints(parameter, configured, parameter.tls)) return;
+  const remoteDeployment = await attemptOrUnknown(() => functions.getDeploymentId(region));
+  if (
+    remoteDeployment.outcome !== 'answered' ||
+    getConfigurationId(remoteDeployment.value) === getConfigurationId(deployment)
+  )
+    return;
   throw new DeploymentsDiffer(
-    `${region} publishes ${targetOf(parameter)}, which does not match the configuration in ${observation.here}. Clients will stay there until both Regions are deployed with the same configuration`,
+    `${region} publishes ${getTargetHost(parameter)}, which does not match the configuration in ${observation.here}. Clients will stay there until both Regions are deployed with the same configuration`,
   );
 };
 
-/** The format is `<configuration>/<code>`. See `deploymentOf` in `infra/`. */
-const configurationOf = (deployment: string | undefined): string | undefined => deployment?.split('/')[0];
+/** The format is `<configuration>/<code>`. See `deploymentFingerprint` in `infra/`. */
+const getConfigurationId = (deployment: string | undefined): string | undefined => deployment?.split('/')[0];

@@ -5,8 +5,8 @@ import { finishedPage } from '../../paging/pages/difference.ts';
 import { logSilence } from '../../paging/silence.ts';
 import type { Observation } from '../../state/observation.ts';
 import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
-import { emptiedSince } from '../outage-over.ts';
-import type { Applied, Pass, ReconcilePorts } from '../pass.ts';
+import { emptiedSince } from '../outage-ended.ts';
+import type { AppliedPass, Pass, ReconcilePorts } from '../pass.ts';
 
 /** The outage state that difference pages depend on. */
 export interface OutageStatus {
@@ -22,7 +22,7 @@ export interface OutageStatus {
  * Tracks an outage from minute to minute and sends the pages that no run has sent: when there is no evidence that
  * clients can write, as a reminder while that lasts, once when the outage ends, and when the replaced Region returns.
  */
-export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promise<OutageStatus> => {
+export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: AppliedPass): Promise<OutageStatus> => {
   const { name: datastore, incident } = applied.observation;
   const now = ports.clock.now().getTime();
   const [before, outage] = [incident.outage, nextOutage(applied, now)];
@@ -31,15 +31,14 @@ export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: App
     return { ...status, since: before?.since };
   if (!outage) return status;
   const { fewerWakes, approveInConsole } = pass.settings.config;
-  const news = dueOutagePage(applied, { outage, now, fewerWakes, approveInConsole });
+  const due = dueOutagePage(applied, { outage, now, fewerWakes, approveInConsole });
   const since = Date.parse(outage.since);
-  if (typeof news === 'string') logSilence(ports, { datastore, about: 'outage', reason: news });
-  const isSent =
-    typeof news !== 'string' && (await pageOnce(ports, { ...news, datastore, since, page: () => news.page }));
+  if (typeof due === 'string') logSilence(ports, { datastore, about: 'outage', reason: due });
+  const isSent = typeof due !== 'string' && (await pageOnce(ports, { ...due, datastore, since, page: () => due.page }));
   return {
     since: outage.downSince === undefined || errorThatOpenedOutage(outage) !== undefined ? undefined : outage.since,
     isEndPending: isEndPending(outage, now),
-    endPagedAt: isSent && news.topic === 'over' ? new Date(now).toISOString() : status.endPagedAt,
+    endPagedAt: isSent && due.topic === 'over' ? new Date(now).toISOString() : status.endPagedAt,
   };
 };
 
@@ -59,18 +58,18 @@ export const pageFinished = async (
     const sent = isOpen
       ? pageOnce(ports, { ...over, skipsDeduplication: true, page: () => page })
       : ports.pager.page(page);
-    await sent.catch(logUnsent(ports));
+    await sent.catch(logPageFailure(ports));
   } else if (intent.kind === 'promote' && !intent.separateCalledAt)
     await pageOnce(ports, {
       ...over,
       replaced: intent.from,
       since: outage && Date.parse(outage.downSince ?? outage.since),
       page: (since) => ({ ...page, outage: since }),
-    }).catch(logUnsent(ports));
+    }).catch(logPageFailure(ports));
 };
 
 /** Logs a failed page that must not fail the pass. */
-export const logUnsent =
+export const logPageFailure =
   ({ log }: Pick<ReconcilePorts, 'log'>) =>
   (error: unknown): void =>
     log.warn('could not notify', { way: 'people', reason: String(error) });

@@ -1,24 +1,24 @@
 import { type Loss, withLoss } from '../../contract/lineage.ts';
 import { metrics } from '../../contract/names.ts';
 import { withLostStandby } from '../../paging/io/lost-standby.ts';
-import { notifyProblems, rememberIn } from '../../paging/io/notify-problems.ts';
+import { createAlertStore, notifyProblems } from '../../paging/io/notify-problems.ts';
 import { adoptedPage, differencePage } from '../../paging/pages/difference.ts';
 import { emptiedPage } from '../../paging/pages/outage.ts';
-import { problemsOverPage } from '../../paging/pages/problems-over.ts';
+import { problemsResolvedPage } from '../../paging/pages/problems-resolved.ts';
 import { logSilence } from '../../paging/silence.ts';
-import { changeHeld } from '../../state/io/held.ts';
-import { backupsAtStake, copiedLoss, lossOf, newlyEmptied } from '../emptied.ts';
+import { updateClusterRecord } from '../../state/io/cluster-record.ts';
+import { findEmptiedShards, getReplicatedLoss, listAffectedBackups, toKeyLoss } from '../emptied.ts';
+import { newAdoption } from '../external-changes.ts';
 import { lacksOnlyReplaced, withKnownCauses } from '../known-causes.ts';
 import { rememberPass } from '../memory.ts';
-import { newAdoption } from '../moved-by-others.ts';
-import { isDnsCatchingUp } from '../outage-over.ts';
-import type { Applied, Paged, Pass, ReconcilePorts } from '../pass.ts';
+import { isDnsCatchingUp } from '../outage-ended.ts';
+import type { AppliedPass, PagedPass, Pass, ReconcilePorts } from '../pass.ts';
 import type { OutageStatus } from './page-outage.ts';
 
 /** Stores the pass's observations and sends its problems to the notifier. Writes only if something changed. */
 export const pageProblems = async (
   ports: ReconcilePorts,
-  pass: Paged & Pick<Pass, 'settings'>,
+  pass: PagedPass & Pick<Pass, 'settings'>,
   { since: outage, isEndPending, endPagedAt }: OutageStatus,
 ): Promise<void> => {
   const { observation, assessed, stored, memory } = pass;
@@ -32,8 +32,8 @@ export const pageProblems = async (
   }
   // If this pass has just published, its observation dates from before clients could write.
   const isServed = availability.state === 'served' && !availability.misled?.includes(region);
-  const place = { datastore, region, availability };
-  const overPage = problemsOverPage({ datastore, region, clients: availability, about: ['Differences'] });
+  const context = { datastore, region, availability };
+  const resolvedPage = problemsResolvedPage({ datastore, region, clients: availability, about: ['Differences'] });
   const standing = memory?.standing;
   await notifyProblems(ports, {
     found: await withLostStandby(ports, {
@@ -44,9 +44,9 @@ export const pageProblems = async (
       isReplaced: lacksOnlyReplaced(observation),
     }),
     standing,
-    remember: rememberIn(ports.journal, { stored, rest: rememberPass(pass) }),
-    pageOf: (problem) => differencePage({ ...place, outage }, problem),
-    endOf: isServed && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? overPage : undefined,
+    remember: createAlertStore(ports.journal, { stored, rest: rememberPass(pass) }),
+    pageOf: (problem) => differencePage({ ...context, outage }, problem),
+    endOf: isServed && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? resolvedPage : undefined,
     endPagedAt,
     onSilence: (about, reason) => logSilence(ports, { datastore, about, reason }),
   });
@@ -59,19 +59,20 @@ export const pageProblems = async (
  */
 export const pageEmptied = async (
   { journal, pager }: ReconcilePorts,
-  applied: Applied & Pick<Pass, 'settings'>,
+  applied: AppliedPass & Pick<Pass, 'settings'>,
   { isEndPending }: OutageStatus,
 ): Promise<number | undefined> => {
   const { name: datastore, here: region, readAt, probe } = applied.observation;
   const { evidence, situation } = applied.assessed;
-  const emptied = newlyEmptied(applied);
-  const note = async (loss: Loss) => {
-    const atStake = backupsAtStake(applied.settings, { datastore, ...loss });
-    for (const { name } of atStake) await changeHeld(journal, { cache: name }, (held) => withLoss(held, loss));
+  const emptied = findEmptiedShards(applied);
+  const recordLoss = async (loss: Loss) => {
+    const affected = listAffectedBackups(applied.settings, { datastore, ...loss });
+    for (const { name } of affected)
+      await updateClusterRecord(journal, { cache: name }, (held) => withLoss(held, loss));
   };
   if (emptied && evidence.roles.here === 'SECONDARY') {
-    const loss = copiedLoss(applied, emptied);
-    if (loss) await note(loss);
+    const loss = getReplicatedLoss(applied, emptied);
+    if (loss) await recordLoss(loss);
     return readAt;
   }
   // An old primary that came back empty is about to resync from the new one, so clients have not lost anything.
@@ -79,13 +80,13 @@ export const pageEmptied = async (
   const { availability } = situation;
   if (!emptied || !isInUse) return applied.memory?.emptiedNotedAt;
   const isDue = availability.state === 'served' && !isEndPending;
-  const [backups] = backupsAtStake(applied.settings, { datastore, ...emptied });
+  const [backups] = listAffectedBackups(applied.settings, { datastore, ...emptied });
   const page = emptiedPage({ datastore, region, availability, ...emptied, backups, of: probe?.shards.length ?? 1 });
   // The page and the record are independent of each other. If either fails, the next pass repeats both.
   try {
     if (isDue) await pager.page(page);
   } finally {
-    await note(lossOf(emptied));
+    await recordLoss(toKeyLoss(emptied));
   }
   return isDue ? emptied.notedAt : applied.memory?.emptiedNotedAt;
 };
@@ -94,7 +95,7 @@ export const pageEmptied = async (
  * Pages once when the primary was moved to this Region outside the orchestrator. Returns when such a move was last
  * handled.
  */
-export const pageAdopted = async (ports: ReconcilePorts, applied: Applied): Promise<number | undefined> => {
+export const pageAdopted = async (ports: ReconcilePorts, applied: AppliedPass): Promise<number | undefined> => {
   const { name: datastore, here: region, readAt } = applied.observation;
   const { availability } = applied.assessed.situation;
   const adoption = newAdoption(applied);

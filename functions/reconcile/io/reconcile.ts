@@ -1,36 +1,40 @@
 import { startRun } from '../../failover/io/start-run.ts';
 import { recoveredPage } from '../../paging/pages/difference.ts';
 import { lastPagedAt } from '../../problems/memory.ts';
-import { isDaily, type Problem, rowOf } from '../../problems/problem.ts';
+import { getProblemDefinition, isDaily, type Problem } from '../../problems/problem.ts';
 import { dnsDiffers } from '../../publication/dns-change.ts';
-import { dnsClientsFollowing } from '../../publication/dns-clients.ts';
+import { dnsClientsAfterPass } from '../../publication/dns-clients.ts';
 import { type FlagInput, flagDifference } from '../../publication/flag.ts';
 import { reconcileFlag } from '../../publication/io/flag.ts';
 import { nudge } from '../../publication/io/nudge.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
-import { askReleases } from '../../state/io/ask-releases.ts';
-import { problemsOf } from '../differences.ts';
+import { queryReleases } from '../../state/io/query-releases.ts';
+import { findObsoleteRequestOwner } from '../approval-request.ts';
+import { listPassProblems } from '../differences.ts';
+import { editedParameters, movedRecord } from '../external-changes.ts';
 import { flappingPrimary } from '../flapping.ts';
-import { progressOf } from '../memory.ts';
-import { editedParameters, movedRecord } from '../moved-by-others.ts';
-import type { Applied, Observed, Pass, Planned, ReconcilePorts, Retrigger } from '../pass.ts';
+import { getIntentProgress } from '../memory.ts';
+import type { AppliedPass, ObservedPass, Pass, PlannedPass, ReconcilePorts, Retrigger } from '../pass.ts';
 import { planReconcile } from '../plan.ts';
-import { mootQuestionOf } from '../question.ts';
 import { withSuccessor } from '../replaced.ts';
 import { planRetrigger } from '../retrigger.ts';
 import { failedDifference, forbiddenDifference, heldDifference, noticeDifference } from '../unsettled.ts';
 import { announceSuccessor, keepAnnounced } from './announce.ts';
 import { applyAction } from './apply.ts';
-import { askCauses } from './ask-causes.ts';
-import { awaitPromotion, awaitSuccessor, nudgeReturned } from './await-regions.ts';
-import { logUnsent, pageFinished, pageOutage } from './page-outage.ts';
+import { awaitPromotion, awaitReplacedRegion, awaitSuccessor } from './await-regions.ts';
+import { fetchCauses } from './fetch-causes.ts';
+import { logPageFailure, pageFinished, pageOutage } from './page-outage.ts';
 import { pageAdopted, pageEmptied, pageProblems } from './page-problems.ts';
 
 /**
  * Runs one pass over one observed datastore. It takes at most one action, and returns the action's kind or the reason
  * for a difference. A pass is safe to repeat and safe to stop at any point.
  */
-export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass, observed: Observed): Promise<string> => {
+export const reconcileDatastore = async (
+  ports: ReconcilePorts,
+  pass: Pass,
+  observed: ObservedPass,
+): Promise<string> => {
   const action = planReconcile(observed);
   const applied = await apply(ports, pass, { ...observed, action });
   await page(ports, pass, applied);
@@ -45,22 +49,27 @@ export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass, obse
   return first ? (first.error ?? first.reason) : action.kind;
 };
 
-const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promise<Applied> => {
+const apply = async (ports: ReconcilePorts, pass: Pass, planned: PlannedPass): Promise<AppliedPass> => {
   const { observation, memory } = planned;
   const { kind } = planned.action;
-  await noteFindings(ports, planned);
+  await recordFindings(ports, planned);
   const [{ left, repaired = [] }, announced] = await Promise.all([
     settle(ports, pass, planned),
     announceSuccessor(ports, planned),
   ]);
   const retrigger = await startIfDown(ports, planned);
   const [{ unsettled, ...followed }, unannounced, releases, causes] = await Promise.all([
-    followDns(ports, pass, { ...planned, unsettled: left }),
+    reconcileDns(ports, pass, { ...planned, unsettled: left }),
     keepAnnounced(ports, planned),
-    askReleases(ports.functions.isDatingIn, { ...observation, known: memory, now: observation.readAt }),
-    askCauses(ports, planned),
+    queryReleases(ports.functions.usesClockEpochsIn, { ...observation, known: memory, now: observation.readAt }),
+    fetchCauses(ports, planned),
   ]);
-  const problems = problemsOf(planned, { unsettled, unannounced, obstacles: causes.obstacles, now: ports.clock.now() });
+  const problems = listPassProblems(planned, {
+    unsettled,
+    unannounced,
+    obstacles: causes.obstacles,
+    now: ports.clock.now(),
+  });
   return {
     ...followed,
     hasPublished: unsettled === undefined && (kind === 'finish' || kind === 'adopt'),
@@ -77,12 +86,13 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promi
 };
 
 /** Records this pass's findings on the lock and the intent, for later decisions. */
-const noteFindings = async ({ journal, clock }: ReconcilePorts, planned: Planned): Promise<void> => {
+const recordFindings = async ({ journal, clock }: ReconcilePorts, planned: PlannedPass): Promise<void> => {
   const { name, incident } = planned.observation;
   const now = clock.now();
-  const asker = mootQuestionOf(planned, now.getTime());
-  if (asker !== undefined) await journal.noteMoot(name, asker, now.toISOString());
-  if (incident.intent) await journal.noteProgress(name, incident.intent.epoch, progressOf(planned));
+  const obsoleteRequestOwner = findObsoleteRequestOwner(planned, now.getTime());
+  if (obsoleteRequestOwner !== undefined)
+    await journal.recordObsoleteRequest(name, obsoleteRequestOwner, now.toISOString());
+  if (incident.intent) await journal.recordProgress(name, incident.intent.epoch, getIntentProgress(planned));
 };
 
 interface Settlement {
@@ -93,7 +103,7 @@ interface Settlement {
 }
 
 /** Applies the planned action. */
-const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promise<Settlement> => {
+const settle = async (ports: ReconcilePorts, pass: Pass, planned: PlannedPass): Promise<Settlement> => {
   const { action, observation, memory } = planned;
   if (action.kind === 'hold') return { left: heldDifference(observation, action) };
   try {
@@ -101,7 +111,7 @@ const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Prom
     if (undone !== undefined) return { left: forbiddenDifference(observation, { kind: action.kind, undone }) };
     // If `JournalBehind` was paged, its resolution is paged like any other difference's.
     if (action.kind === 'adopt' && action.recovered !== undefined && !lastPagedAt(memory, 'JournalBehind'))
-      await ports.pager.page(recoveredPage(observation, action.recovered)).catch(logUnsent(ports));
+      await ports.pager.page(recoveredPage(observation, action.recovered)).catch(logPageFailure(ports));
     // If the intent was published before, it was paged at the time, and only the parameter has been lost since.
     if (action.kind === 'finish' && !observation.incident.intent?.publishedAt) await pageFinished(ports, observation);
     const notice = action.kind === 'settled' ? action.notice : undefined;
@@ -114,7 +124,7 @@ const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Prom
   }
 };
 
-interface Settled extends Planned {
+interface SettledPass extends PlannedPass {
   /** The problem that the pass could not resolve. */
   readonly unsettled: Problem | undefined;
 }
@@ -123,11 +133,11 @@ interface Settled extends Planned {
  * Keeps the `dns.takeover` flag correct, and records which DNS clients are about to pick up the pass's changes. Call it
  * after writing the parameter and starting any due run, so that S3 cannot delay either. Never rejects.
  */
-const followDns = async (ports: ReconcilePorts, pass: Pass, settled: Settled): Promise<Settled> => {
+const reconcileDns = async (ports: ReconcilePorts, pass: Pass, settled: SettledPass): Promise<SettledPass> => {
   const { observation, assessed, action, unsettled } = settled;
   if (action.kind === 'hold' && action.reason === 'RunAtWork') return settled;
-  const hasChangeFailed = unsettled !== undefined && rowOf(unsettled).explains === 'record';
-  const input = { observation, accepted: acceptedBy(settled), hasChangeFailed };
+  const hasChangeFailed = unsettled !== undefined && getProblemDefinition(unsettled).explains === 'record';
+  const input = { observation, accepted: getAcceptedEndpoint(settled), hasChangeFailed };
   const flag = await reconcileFlag(ports, input);
   if (flag.kind !== 'untouched') ports.log.info('flag', { datastore: pass.name, ...flag });
 
@@ -135,7 +145,7 @@ const followDns = async (ports: ReconcilePorts, pass: Pass, settled: Settled): P
   const isRecordChanged =
     action.kind === 'settled' && (!unsettled || isDaily(unsettled)) && dnsDiffers(observation, action.parameter);
   const changed = flag.kind === 'raised' || flag.kind === 'removed' ? flag.kind : undefined;
-  const dns = evidence.dns && dnsClientsFollowing(evidence.dns, { isRecordChanged, flag: changed });
+  const dns = evidence.dns && dnsClientsAfterPass(evidence.dns, { isRecordChanged, flag: changed });
   const availability = { ...situation.availability, ...(situation.availability.dns && { dns }) };
   return {
     ...settled,
@@ -144,12 +154,12 @@ const followDns = async (ports: ReconcilePorts, pass: Pass, settled: Settled): P
   };
 };
 
-const acceptedBy = ({ action }: Settled): FlagInput['accepted'] => {
+const getAcceptedEndpoint = ({ action }: SettledPass): FlagInput['accepted'] => {
   if (action.kind === 'settled' || action.kind === 'copy') return action.parameter;
   return action.kind === 'hold' ? undefined : 'published';
 };
 
-const page = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promise<void> => {
+const page = async (ports: ReconcilePorts, pass: Pass, applied: AppliedPass): Promise<void> => {
   const outage = await pageOutage(ports, pass, applied);
   const emptiedNotedAt = await pageEmptied(ports, { ...applied, settings: pass.settings }, outage);
   const adoptionNotedAt = await pageAdopted(ports, applied);
@@ -161,15 +171,15 @@ const page = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promis
  * A pass that was started by one of these waits skips all of them. Otherwise, two Regions that wait for each other
  * would never stop.
  */
-const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: Observed): Promise<void> => {
+const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: ObservedPass): Promise<void> => {
   if (follows) return;
   await awaitPromotion(ports, observed);
-  await nudgeReturned(ports, observed.observation);
+  await awaitReplacedRegion(ports, observed.observation);
   await awaitSuccessor(ports, observed.observation);
 };
 
 /** Starts a failover run if one is due, and returns the retry state to store. */
-const startIfDown = async (ports: ReconcilePorts, observed: Observed): Promise<Retrigger> => {
+const startIfDown = async (ports: ReconcilePorts, observed: ObservedPass): Promise<Retrigger> => {
   const { start, memory } = planRetrigger(observed, ports.clock.now());
   if (start && memory.downSince)
     await startRun(ports, {
@@ -185,7 +195,7 @@ const startIfDown = async (ports: ReconcilePorts, observed: Observed): Promise<R
 const closeDeadRun = async (
   ports: ReconcilePorts,
   pass: Pass,
-  { observation, assessed, owner }: Observed,
+  { observation, assessed, owner }: ObservedPass,
 ): Promise<void> => {
   const { claim: dead, intent } = observation.incident;
   if (!dead || owner !== 'dead') return;

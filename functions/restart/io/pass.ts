@@ -3,7 +3,7 @@ import type { ListedService } from '../../contract/protected-caches.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import type { Ecs, RestartJournal } from '../../restart-ports.ts';
-import type { ChangeNote } from './note.ts';
+import type { UpdateRestartRecord } from './record.ts';
 
 export interface RestartPorts extends Pick<Ports, 'clock' | 'log' | 'pager' | 'parameters'> {
   readonly ecs: Ecs;
@@ -11,9 +11,9 @@ export interface RestartPorts extends Pick<Ports, 'clock' | 'log' | 'pager' | 'p
 }
 
 /** One invocation of `Restart`. */
-export interface Pass {
+export interface RestartPass {
   readonly config: Config;
   readonly here: Region;
   readonly services: readonly ListedService[];
-  readonly changeNote: ChangeNote;
+  readonly updateRecord: UpdateRestartRecord;
 }

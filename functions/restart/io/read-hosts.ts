@@ -1,32 +1,32 @@
 import { addressMembers, hostMembers, names } from '../../contract/names.ts';
 import { protectedCaches } from '../../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { Host, RestartNote } from '../../contract/restarts.ts';
+import type { Host, RestartRecord } from '../../contract/restarts.ts';
 import type { Parameter } from '../../ports.ts';
 import { hasForeignHost } from '../../publication/edits.ts';
-import { type Copied, copiesOf } from '../../publication/plain-copies.ts';
+import { type CopySource, listPlainCopies } from '../../publication/plain-copies.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { messageOf } from '../../shared/errors.ts';
-import { parsePublished, targetOf } from '../../state/published-parameter.ts';
-import { addressOf, hostIn, isNoted, type SeenHost } from '../changes.ts';
-import type { Pass, RestartPorts } from './pass.ts';
+import { getErrorMessage } from '../../shared/errors.ts';
+import { getTargetHost, parsePublished } from '../../state/published-parameter.ts';
+import { getRecordedHost, getTaskAddress, isRecordedHost, type ObservedHost } from '../changes.ts';
+import type { RestartPass, RestartPorts } from './pass.ts';
 
 interface Hosts {
   /** The publications that differ from the recorded ones, by datastore or cache. */
-  readonly hosts: Readonly<Record<string, SeenHost>>;
+  readonly hosts: Readonly<Record<string, ObservedHost>>;
   /** The reason for each parameter that could not be read. */
   readonly failures: readonly string[];
 }
 
-type Dated = Parameter & { readonly at: string };
+type DatedParameter = Parameter & { readonly at: string };
 
 /** Reads a parameter in this Region, or one of its versions. Rejects if Parameter Store does not respond. */
-type Read = (name: string) => Promise<Dated | undefined>;
+type Read = (name: string) => Promise<DatedParameter | undefined>;
 
 /** Reads the hosts that this Region publishes. A cache whose parameters cannot be read does not block the others. */
 export const readHosts = async (
   { parameters, clock }: Pick<RestartPorts, 'clock' | 'parameters'>,
-  { pass, caches, note }: { pass: Pass; caches: readonly string[]; note: RestartNote },
+  { pass, caches, note }: { pass: RestartPass; caches: readonly string[]; note: RestartRecord },
 ): Promise<Hosts> => {
   const read: Read = async (name) => {
     const result = await parameters.read(pass.here, name);
@@ -36,13 +36,13 @@ export const readHosts = async (
   const reads = protectedCaches(pass.config)
     .filter(([name]) => caches.includes(name))
     .map(async ([name, datastore]) => {
-      const host = await readHost(read, { name, datastore, known: hostIn(note, name) });
+      const host = await readHost(read, { name, datastore, known: getRecordedHost(note, name) });
       return host ? [[name, host] as const] : [];
     });
   const results = await Promise.allSettled(reads);
   return {
     hosts: Object.fromEntries(results.flatMap((each) => (each.status === 'fulfilled' ? each.value : []))),
-    failures: results.flatMap((each) => (each.status === 'rejected' ? messageOf(each.reason) : [])),
+    failures: results.flatMap((each) => (each.status === 'rejected' ? getErrorMessage(each.reason) : [])),
   };
 };
 
@@ -52,38 +52,40 @@ export const readHosts = async (
  */
 const readHost = async (
   read: Read,
-  { name, datastore, known }: Pick<Copied, 'datastore'> & { name: string; known: Host | undefined },
-): Promise<SeenHost | undefined> => {
+  { name, datastore, known }: Pick<CopySource, 'datastore'> & { name: string; known: Host | undefined },
+): Promise<ObservedHost | undefined> => {
   const endpoint = await read(names.endpointParameter(name));
-  const parameter = publishedIn(endpoint, name);
+  const parameter = parseEndpoint(endpoint, name);
   if (!endpoint || !parameter) return undefined;
-  const host = { address: addressOf(parameter), region: parameter.primaryRegion, publishedAt: endpoint.at };
+  const host = { address: getTaskAddress(parameter), region: parameter.primaryRegion, publishedAt: endpoint.at };
   // The first observation does not wait for the plain parameters, which may not exist until the first cutover.
   if (!known) {
     // If an edit were recorded, its repair would count as a change.
-    const isEdited = hasForeignHost(parameter, (await read(plainHostOf(parameter)))?.value);
-    return isEdited ? undefined : { ...host, members: await membersOf(read, parameter), changedAt: endpoint.at };
+    const isEdited = hasForeignHost(parameter, (await read(getHostParameterName(parameter)))?.value);
+    return isEdited
+      ? undefined
+      : { ...host, members: await listPublishedMembers(read, parameter), changedAt: endpoint.at };
   }
   // After a first deployment or an upgrade, `url` and `address` appear without a new publication.
-  if (isNoted(host, known) && !addressMembers.every((member) => known.members?.includes(member)))
-    return { ...known, ...host, members: await membersOf(read, parameter) };
+  if (isRecordedHost(host, known) && !addressMembers.every((member) => known.members?.includes(member)))
+    return { ...known, ...host, members: await listPublishedMembers(read, parameter) };
   if (endpoint.at <= known.publishedAt) return undefined;
   // The plain parameters may have been edited too, and a restart would give that host to every task.
   if (hasForeignHost(parameter, known.address.replace(/:\d+$/, ''))) return undefined;
 
-  const copies = copiesOf({ datastore, parameter });
+  const copies = listPlainCopies({ datastore, parameter });
   const found = await Promise.all(copies.map((copy) => read(copy.name)));
   if (!copies.every(({ value }, index) => found[index]?.value === value)) return undefined;
   const changedAt = found.reduce((last, each) => (each && each.at > last ? each.at : last), endpoint.at);
   const wasAway = host.address === known.address && (await hadOtherHost(read, { parameter, since: known.publishedAt }));
-  const awayUntil = wasAway ? found.findLast((each) => each?.value === targetOf(parameter))?.at : undefined;
-  return { ...host, members: await membersOf(read, parameter), changedAt, awayUntil };
+  const awayUntil = wasAway ? found.findLast((each) => each?.value === getTargetHost(parameter))?.at : undefined;
+  return { ...host, members: await listPublishedMembers(read, parameter), changedAt, awayUntil };
 };
 
 /**
  * Lists the plain parameters that contain a host from this publication. A SecureString named `url` belongs to the user.
  */
-const membersOf = async (read: Read, parameter: PublishedEndpoint): Promise<string[]> => {
+const listPublishedMembers = async (read: Read, parameter: PublishedEndpoint): Promise<string[]> => {
   const found = await Promise.all(addressMembers.map((each) => read(names.plainParameter(parameter.datastore, each))));
   return [
     ...hostMembers.filter((member) => parameter[member] !== undefined),
@@ -102,27 +104,30 @@ const hadOtherHost = async (
   const { datastore: name } = parameter;
   const [endpoints, copies] = await Promise.all([
     earlierVersions(read, names.endpointParameter(name)),
-    earlierVersions(read, plainHostOf(parameter)),
+    earlierVersions(read, getHostParameterName(parameter)),
   ]);
   return endpoints.some((version) => {
-    const other = version.at > since ? publishedIn(version, name) : undefined;
-    if (!other || targetOf(other) === targetOf(parameter)) return false;
+    const other = version.at > since ? parseEndpoint(version, name) : undefined;
+    if (!other || getTargetHost(other) === getTargetHost(parameter)) return false;
     // Two edits that set the same host at different times are not a publication.
-    const isEdit = hasForeignHost(other, targetOf(parameter));
+    const isEdit = hasForeignHost(other, getTargetHost(parameter));
     return copies
-      .filter(({ value, at }) => value === targetOf(other) && at > since)
+      .filter(({ value, at }) => value === getTargetHost(other) && at > since)
       .some(({ at, until }) => !isEdit || (at <= version.until && version.at <= until));
   });
 };
 
-const plainHostOf = ({ datastore, configuration }: PublishedEndpoint): string =>
+const getHostParameterName = ({ datastore, configuration }: PublishedEndpoint): string =>
   names.plainParameter(datastore, configuration === undefined ? 'primary' : 'configuration');
 
 /** Two parameters share one call, which accepts ten names. */
 const maxVersions = 5;
 
 /** Reads the earlier versions, latest first, each with the time at which it was replaced. */
-const earlierVersions = async (read: Read, name: string): Promise<readonly (Dated & { readonly until: string })[]> => {
+const earlierVersions = async (
+  read: Read,
+  name: string,
+): Promise<readonly (DatedParameter & { readonly until: string })[]> => {
   const { version: newest = 1, at: changedAt = '' } = { ...(await read(name)) };
   const versions = Array.from({ length: Math.min(maxVersions, newest - 1) }, (_, index) => newest - 1 - index);
   const found = (await Promise.all(versions.map((version) => read(`${name}:${version}`)))).flatMap(
@@ -131,5 +136,5 @@ const earlierVersions = async (read: Read, name: string): Promise<readonly (Date
   return found.map((each, index) => ({ ...each, until: found[index - 1]?.at ?? changedAt }));
 };
 
-const publishedIn = (value: Parameter | undefined, name: string): PublishedEndpoint | undefined =>
+const parseEndpoint = (value: Parameter | undefined, name: string): PublishedEndpoint | undefined =>
   valueIfAnswered(parsePublished({ outcome: 'answered', value }, name));

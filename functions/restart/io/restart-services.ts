@@ -1,13 +1,13 @@
 import { serviceName } from '../../contract/ecs-services.ts';
 import type { ListedService } from '../../contract/protected-caches.ts';
-import type { Restart, RestartNote, ServiceNote } from '../../contract/restarts.ts';
+import type { Restart, RestartRecord, ServiceRecord } from '../../contract/restarts.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { answered, begun, isUnsettled, settled } from '../call.ts';
+import { applyCallResult, beginRestart, isUnsettled, settleCall } from '../call.ts';
 import { isGathering, withHosts } from '../changes.ts';
 import { withFirstDates } from '../deployments.ts';
-import { type Move, storeMoves } from './note.ts';
-import type { Pass, RestartPorts } from './pass.ts';
+import type { RestartPass, RestartPorts } from './pass.ts';
 import { readHosts } from './read-hosts.ts';
+import { type RestartTransition, storeTransitions } from './record.ts';
 
 interface Outcome {
   /** The services for which this pass has started collecting changes, and the time at which the last of them is due. */
@@ -17,23 +17,27 @@ interface Outcome {
 }
 
 /** Records the hosts of the given caches, and calls ECS for each service that is due. Passes may overlap. */
-export const restartServices = async (ports: RestartPorts, pass: Pass, caches: readonly string[]): Promise<Outcome> => {
-  const { services, changeNote } = pass;
-  let before = await changeNote((note) => note);
+export const restartServices = async (
+  ports: RestartPorts,
+  pass: RestartPass,
+  caches: readonly string[],
+): Promise<Outcome> => {
+  const { services, updateRecord } = pass;
+  let before = await updateRecord((note) => note);
   const { hosts, failures } = await readHosts(ports, { pass, caches, note: before });
   const now = ports.clock.now();
   const note =
     Object.keys(hosts).length === 0
       ? before
-      : await changeNote((stored) => {
+      : await updateRecord((stored) => {
           before = stored;
           return withHosts(stored, { services, hosts, now });
         });
 
-  const restarts = restartsIn(note, services);
+  const restarts = listRestarts(note, services);
   const due = restarts.filter(({ from }) => from.state === 'due' && !isGathering(from, now));
   const unsettled = restarts.filter(({ from }) => isUnsettled(from, now));
-  await Promise.all([call(ports, { pass, due }), settle(ports, { pass, unsettled })]);
+  await Promise.all([callEcs(ports, { pass, due }), settle(ports, { pass, unsettled })]);
 
   const fresh = restarts.filter(
     ({ name, from }) => isGathering(from, now) && !isGathering(before.services[name]?.restart, now),
@@ -43,59 +47,65 @@ export const restartServices = async (ports: RestartPorts, pass: Pass, caches: r
 };
 
 /** A service and its restart, as this pass read it. */
-interface Found extends Pick<Move, 'name' | 'from'> {
+interface ServiceRestart extends Pick<RestartTransition, 'name' | 'from'> {
   readonly service: ListedService;
-  readonly noted: ServiceNote;
+  readonly noted: ServiceRecord;
 }
 
-const restartsIn = (note: RestartNote, services: readonly ListedService[]): readonly Found[] =>
+const listRestarts = (note: RestartRecord, services: readonly ListedService[]): readonly ServiceRestart[] =>
   services.flatMap((service) => {
     const noted = note.services[serviceName(service)];
     return noted?.restart ? { name: serviceName(service), service, noted, from: noted.restart } : [];
   });
 
-const moved = (all: readonly Found[], next: (found: Found) => Promise<Restart>): Promise<(Found & Move)[]> =>
+const planTransitions = (
+  all: readonly ServiceRestart[],
+  next: (found: ServiceRestart) => Promise<Restart>,
+): Promise<(ServiceRestart & RestartTransition)[]> =>
   Promise.all(all.map(async (found) => ({ ...found, to: await next(found) })));
 
 /**
  * The call is recorded before it is made. A service that cannot be read is restarted anyway, because its host has
  * changed.
  */
-const call = async (
+const callEcs = async (
   { ecs, clock, log }: RestartPorts,
-  { pass, due }: { pass: Pass; due: readonly Found[] },
+  { pass, due }: { pass: RestartPass; due: readonly ServiceRestart[] },
 ): Promise<void> => {
-  const moves = await Promise.all(
+  const transitions = await Promise.all(
     due.map(async (found) => {
       const view = valueIfAnswered(await ecs.read(found.service));
-      const to = begun(found.from, { view: view && withFirstDates(view, found.noted), now: clock.now() });
+      const to = beginRestart(found.from, { view: view && withFirstDates(view, found.noted), now: clock.now() });
       return { ...found, view, to };
     }),
   );
-  const calls = madeInto('called', await storeMoves(pass.changeNote, moves));
-  const results = await moved(calls, async ({ name, service, from }) => {
+  const calls = selectByNewState('called', await storeTransitions(pass.updateRecord, transitions));
+  const results = await planTransitions(calls, async ({ name, service, from }) => {
     const result = await ecs.restart(service);
     log.info('restart', { ecsService: name, caches: from.caches, ...result });
-    return answered(from, { result, now: clock.now() });
+    return applyCallResult(from, { result, now: clock.now() });
   });
-  await storeMoves(pass.changeNote, results);
+  await storeTransitions(pass.updateRecord, results);
 };
 
 /** Checks the outcome of calls that got no response, and retries the ones that had no effect. */
 const settle = async (
   ports: RestartPorts,
-  { pass, unsettled }: { pass: Pass; unsettled: readonly Found[] },
+  { pass, unsettled }: { pass: RestartPass; unsettled: readonly ServiceRestart[] },
 ): Promise<void> => {
-  const moves = await moved(unsettled, async ({ service, from }) =>
-    settled(from, {
+  const transitions = await planTransitions(unsettled, async ({ service, from }) =>
+    settleCall(from, {
       found: await ports.ecs.wasDeployedSince(service, new Date(from.changedAt)),
       now: ports.clock.now(),
     }),
   );
-  await call(ports, { pass, due: madeInto('due', await storeMoves(pass.changeNote, moves)) });
+  await callEcs(ports, { pass, due: selectByNewState('due', await storeTransitions(pass.updateRecord, transitions)) });
 };
 
-const madeInto = (state: Restart['state'], moves: readonly (Found & Move)[]): readonly Found[] =>
-  moves
+const selectByNewState = (
+  state: Restart['state'],
+  transitions: readonly (ServiceRestart & RestartTransition)[],
+): readonly ServiceRestart[] =>
+  transitions
     .filter(({ to }) => to.state === state)
     .map(({ name, service, noted, to }) => ({ name, service, noted, from: to }));

@@ -4,9 +4,9 @@ import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import type { CheckedParameter } from '../targets.ts';
-import { addressOf, checkedAgainst } from '../targets.ts';
+import { getWriteAddress, verifyParameter } from '../targets.ts';
 
-interface Published {
+interface ParameterToCheck {
   readonly name: string;
   readonly datastore: Pick<Datastore, 'replicationGroups'>;
   readonly parameter: PublishedEndpoint;
@@ -23,7 +23,7 @@ interface Published {
  */
 export const checkPublished = async (
   ports: Pick<Ports, 'journal' | 'topology'>,
-  { name, datastore, parameter, member, remember }: Published,
+  { name, datastore, parameter, member, remember }: ParameterToCheck,
 ): Promise<CheckedParameter> => {
   const region = parameter.primaryRegion;
   const id = datastore.replicationGroups[region];
@@ -31,29 +31,29 @@ export const checkPublished = async (
   if (id === undefined)
     return { ...parameter, doubt: `the parameter points to ${region}, which has no cluster for ${name}` };
   const stored = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
-  if (valueIfAnswered(stored) === addressOf(parameter)) return { ...parameter, doubt: undefined };
+  if (valueIfAnswered(stored) === getWriteAddress(parameter)) return { ...parameter, doubt: undefined };
   const result = await (member ?? ports.topology.readMember(region, id));
   if (remember) await storeAddress(ports, { name, region, member: valueIfAnswered(result), stored });
-  return checkedAgainst(parameter, result);
+  return verifyParameter(parameter, result);
 };
 
-interface Reported {
+interface ReportedMember {
   readonly name: string;
   readonly region: Region;
   readonly member: MemberView | undefined;
 }
 
 /** Stores a cluster's address if it is new. After a failure, the next check retries. */
-export const rememberAddress = async (ports: Pick<Ports, 'journal'>, reported: Reported): Promise<void> => {
+export const rememberAddress = async (ports: Pick<Ports, 'journal'>, reported: ReportedMember): Promise<void> => {
   const stored = await attemptOrUnknown(() => ports.journal.readAddress(reported.name, reported.region));
   await storeAddress(ports, { ...reported, stored });
 };
 
 const storeAddress = async (
   { journal }: Pick<Ports, 'journal'>,
-  { name, region, member, stored }: Reported & { readonly stored: CallResult<string | undefined> },
+  { name, region, member, stored }: ReportedMember & { readonly stored: CallResult<string | undefined> },
 ): Promise<void> => {
-  const address = member && addressOf(member);
+  const address = member && getWriteAddress(member);
   if (address === undefined || stored.outcome !== 'answered' || stored.value === address) return;
   await attemptOrUnknown(() => journal.writeAddress(name, region, address));
 };

@@ -1,7 +1,7 @@
 import type { Claim } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
 import type { OwnerState } from '../claim.ts';
-import { executionArnOf, isReconcile, maxAfterlifeMs, maxExecutionMs } from '../claim.ts';
+import { isReconcile, maxExecutionMs, maxLingerMs, ownerExecutionArn } from '../claim.ts';
 
 /**
  * Determines whether a claim's owner is still running. An execution is dead in two cases: Step Functions reports that
@@ -15,17 +15,17 @@ export const ownerState = async (
 ): Promise<OwnerState> => {
   if (!claim) return 'unknown';
   const now = clock.now().getTime();
-  if (isReconcile(claim.owner)) return now - Date.parse(claim.since) > maxAfterlifeMs ? 'dead' : 'alive';
-  const status = await executions.status(executionArnOf(claim.owner));
+  if (isReconcile(claim.owner)) return now - Date.parse(claim.since) > maxLingerMs ? 'dead' : 'alive';
+  const status = await executions.status(ownerExecutionArn(claim.owner));
   // A run records its call while it is running, and Step Functions keeps a run for 90 days after it ends. A record
   // whose run is unknown or had already ended was therefore written by someone else. `Reconcile` does not publish
   // anything for it, and sends a page.
   if (what === 'call' && status.state === 'gone') return 'unknown';
-  if (what === 'call' && status.state === 'ended' && Date.parse(claim.since) - status.at.getTime() > maxAfterlifeMs)
+  if (what === 'call' && status.state === 'ended' && Date.parse(claim.since) - status.at.getTime() > maxLingerMs)
     return 'unknown';
-  if (status.state === 'ended') return now - status.at.getTime() > maxAfterlifeMs ? 'dead' : 'ended';
+  if (status.state === 'ended') return now - status.at.getTime() > maxLingerMs ? 'dead' : 'ended';
   if (status.state === 'running') return 'alive';
-  return now - Date.parse(claim.since) > maxExecutionMs + maxAfterlifeMs ? 'dead' : 'unknown';
+  return now - Date.parse(claim.since) > maxExecutionMs + maxLingerMs ? 'dead' : 'unknown';
 };
 
 /**

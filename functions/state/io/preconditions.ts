@@ -4,8 +4,8 @@ import type { Run } from '../../contract/execution.ts';
 import type { Incident, Intent } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, Parameter, Ports } from '../../ports.ts';
-import { automationInForce, describeSwitch, mayAct } from '../automation-switch.ts';
-import type { Subject } from '../observation.ts';
+import { describeSwitch, getEffectiveAutomation, mayAct } from '../automation-switch.ts';
+import type { DatastoreContext } from '../observation.ts';
 
 /**
  * Reads the automation switch, and stops an automatic run that is no longer allowed to make changes. A run that an
@@ -26,7 +26,7 @@ export const stopIfSwitchedOff = async (
 /** Reads the automation switch, and throws `SwitchedOff` if automatic changes are not allowed. */
 export const stopWhileOff = async (
   { parameters, clock }: Pick<Ports, 'parameters' | 'clock'>,
-  { here, name, datastore }: Subject,
+  { here, name, datastore }: DatastoreContext,
 ): Promise<void> => {
   const read = await parameters.readSwitch(here, name);
   throwIfOff(read, { name, datastore, now: clock.now() });
@@ -36,20 +36,20 @@ const throwIfOff = (
   read: CallResult<Parameter | undefined>,
   { name, datastore, now }: { name: string; datastore: Datastore; now: Date },
 ): void => {
-  const inForce = automationInForce(datastore.policy.automation, { read, now });
-  if (!mayAct(inForce.automation))
-    throw new SwitchedOff(`the automation switch for ${name} is ${describeSwitch(inForce)}`);
+  const effective = getEffectiveAutomation(datastore.policy.automation, { read, now });
+  if (!mayAct(effective.automation))
+    throw new SwitchedOff(`the automation switch for ${name} is ${describeSwitch(effective)}`);
 };
 
 /**
  * Returns this run's intent. Throws `ClaimLost` if the run no longer holds the lock, so that a stale run stops before
  * its next change.
  */
-export const heldIntent = ({ datastore, intent, claim }: Incident, { execution }: Run): Intent => {
+export const requireOwnIntent = ({ datastore, intent, claim }: Incident, { execution }: Run): Intent => {
   if (intent?.owner === execution.id && claim?.owner === execution.id) return intent;
   throw new ClaimLost(`${claim?.owner ?? 'no run'} now holds the lock on ${datastore}`);
 };
 
 /** Like `requireOwnIntent`, but reads the current journal first. */
-export const readHeldIntent = async ({ journal }: Pick<Ports, 'journal'>, run: Run): Promise<Intent> =>
-  heldIntent(await journal.readIncident(run.datastore), run);
+export const readOwnIntent = async ({ journal }: Pick<Ports, 'journal'>, run: Run): Promise<Intent> =>
+  requireOwnIntent(await journal.readIncident(run.datastore), run);

@@ -1,5 +1,5 @@
 import type { Datastore } from '../../contract/config.ts';
-import { groupIdIn } from '../../contract/config-regions.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
@@ -37,10 +37,10 @@ export const readSeparated = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, datastore: { replicationGroups }, published }: Pick<Observation, 'here' | 'datastore' | 'published'>,
 ): Promise<Observation['separatedMembers']> => {
-  const named = [...published.values()].map(valueIfAnswered).filter((parameter) => parameter?.separated);
+  const separations = [...published.values()].map(valueIfAnswered).filter((parameter) => parameter?.separated);
   const regions = Object.keys(replicationGroups).filter(
-    (region) => region !== here && named.some((parameter) => parameter?.primaryRegion === region),
+    (region) => region !== here && separations.some((parameter) => parameter?.primaryRegion === region),
   );
-  const read = (region: Region) => topology.readMember(region, groupIdIn({ replicationGroups }, region));
+  const read = (region: Region) => topology.readMember(region, getReplicationGroupId({ replicationGroups }, region));
   return byRegion(regions, read);
 };

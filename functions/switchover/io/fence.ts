@@ -1,6 +1,6 @@
 import { PlanChanged } from '../../contract/errors.ts';
-import type { Move } from '../../contract/evidence.ts';
-import type { CacheAddress, Fence, FenceAnswer, FencedShard, FenceRequest } from '../../contract/fence.ts';
+import type { SwitchoverEvidence } from '../../contract/evidence.ts';
+import type { CacheAddress, Fence, FencedShard, FenceRequest, FenceResponse } from '../../contract/fence.ts';
 import { maxLeaseMs } from '../../contract/fence.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
@@ -8,9 +8,9 @@ import type { Target } from '../../contract/touch.ts';
 import { maxLagMs } from '../../decision/guards.ts';
 import type { CallResult, Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import type { Observation, Subject } from '../../state/observation.ts';
+import type { DatastoreContext, Observation } from '../../state/observation.ts';
 import { asReported, localTarget, publishedTarget } from '../../state/targets.ts';
-import { afterRenewal, obstacleIn } from '../fence.ts';
+import { applyRenewal, findFenceBlocker } from '../fence.ts';
 
 export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
 
@@ -22,37 +22,37 @@ const untilNextCheckMs = 10_000;
  */
 export const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
 
-type Order = Omit<FenceRequest, 'datastore' | 'target'> & { readonly region: Region; readonly at: CacheAddress };
+type FenceCall = Omit<FenceRequest, 'datastore' | 'target'> & { readonly region: Region; readonly at: CacheAddress };
 
 /** Invokes `FenceCache`. Never rejects: if the function does not respond, the detail identifies it and explains why. */
-export const askFence = async (
+export const invokeFence = async (
   { functions, secrets }: FencePorts,
-  { name, datastore }: Subject,
-  { region, at, ...order }: Order,
-): Promise<CallResult<FenceAnswer>> => {
+  { name, datastore }: DatastoreContext,
+  { region, at, ...request }: FenceCall,
+): Promise<CallResult<FenceResponse>> => {
   try {
     const credentials = await secrets.credentials(name, region);
     const { ca } = datastore.access;
     const target = { ...at, ...(ca !== undefined && { ca }), ...(credentials && { credentials }) };
-    return { outcome: 'answered', value: await functions.fence(region, { datastore: name, target, ...order }) };
+    return { outcome: 'answered', value: await functions.fence(region, { datastore: name, target, ...request }) };
   } catch (error) {
-    return { outcome: 'unknown', detail: whyUnanswered(region, error) };
+    return { outcome: 'unknown', detail: describeInvokeFailure(region, error) };
   }
 };
 
 /** The errors that Lambda returns for an inactive function that it is reactivating. */
-const waking: readonly string[] = ['ResourceNotReadyException', 'CodeArtifactUserPendingException'];
+const reactivatingErrors: readonly string[] = ['ResourceNotReadyException', 'CodeArtifactUserPendingException'];
 
-const whyUnanswered = (region: Region, error: unknown): string => {
+const describeInvokeFailure = (region: Region, error: unknown): string => {
   const { name, message } = error instanceof Error ? error : new Error(String(error));
-  return waking.includes(name)
+  return reactivatingErrors.includes(name)
     ? `FenceCache in ${region} was inactive, and Lambda is reactivating it: this takes a minute or more`
     : `FenceCache in ${region}: ${message}`;
 };
 
-const addressOf = ({ host, port, tls, cluster }: Target): CacheAddress => ({ host, port, tls, cluster });
+const toCacheAddress = ({ host, port, tls, cluster }: Target): CacheAddress => ({ host, port, tls, cluster });
 
-interface Sought {
+interface MarkerQuery {
   /** The local cache and its number of shards. */
   readonly at: CacheAddress;
   readonly shards: number;
@@ -62,11 +62,11 @@ interface Sought {
 /** Whether the marker is on every shard of the given cache in this Region. Unknown unless every shard responded. */
 const findMark = async (
   ports: FencePorts,
-  subject: Subject,
-  { at, shards, mark }: Sought,
+  subject: DatastoreContext,
+  { at, shards, mark }: MarkerQuery,
 ): Promise<CallResult<boolean>> => {
   const { here } = subject;
-  const result = await askFence(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
+  const result = await invokeFence(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
   if (result.outcome !== 'answered') return result;
   const { shards: found, detail = `${found.length} of ${shards} shards responded` } = result.value;
   return found.length < Math.max(1, shards)
@@ -74,17 +74,17 @@ const findMark = async (
     : { outcome: 'answered', value: found.every(({ marked }) => marked) };
 };
 
-type Trial = Pick<Move, 'lag' | 'obstacle'>;
+type Trial = Pick<SwitchoverEvidence, 'lag' | 'obstacle'>;
 
 /**
  * Measures how long a marker takes to reach every local shard, in milliseconds. It is only `late` if it was confirmed
  * missing after the time that a switchover may wait. A cache that cannot be read is a blocker.
  */
-const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promise<Trial> => {
+const measureLag = async (ports: FencePorts, subject: DatastoreContext, query: MarkerQuery): Promise<Trial> => {
   const { clock } = ports;
   const since = clock.now().getTime();
   for (;;) {
-    const found = await findMark(ports, subject, sought);
+    const found = await findMark(ports, subject, query);
     const lag = clock.now().getTime() - since;
     if (valueIfAnswered(found)) return { lag };
     if (lag > maxLagMs)
@@ -96,18 +96,18 @@ const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promi
 };
 
 /** The data that must be read before a fence is raised. */
-export type FenceSubject = Subject & Pick<Observation, 'member' | 'ownParameter'>;
+export type FenceSubject = DatastoreContext & Pick<Observation, 'member' | 'localParameter'>;
 
 /** Returns the address that clients use for the primary, and the local cluster. Undefined if either is unknown. */
-export const endsOf = ({ member, ownParameter: parameter, datastore }: FenceSubject) => {
+export const getFenceEndpoints = ({ member, localParameter: parameter, datastore }: FenceSubject) => {
   const login = { access: datastore.access, credentials: undefined };
   const own = valueIfAnswered(member);
   const target = parameter && publishedTarget(parameter, login);
   const local = own && localTarget(own, login);
   if (!parameter || !target || !own || !local) return undefined;
   return {
-    primary: { region: parameter.primaryRegion, at: addressOf(target) },
-    copy: { at: addressOf(local), shards: own.shards.length },
+    primary: { region: parameter.primaryRegion, at: toCacheAddress(target) },
+    copy: { at: toCacheAddress(local), shards: own.shards.length },
   };
 };
 
@@ -119,14 +119,14 @@ export const tryFence = async (
   ports: FencePorts,
   { observation, execution }: { observation: FenceSubject; execution: string },
 ): Promise<Trial> => {
-  const doubt = observation.ownParameter?.doubt;
+  const doubt = observation.localParameter?.doubt;
   if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
-  const ends = endsOf(observation);
-  if (!ends) return {};
-  const { primary, copy } = ends;
+  const endpoints = getFenceEndpoints(observation);
+  if (!endpoints) return {};
+  const { primary, copy } = endpoints;
   const mark = `${execution}/trial`;
-  const obstacle = obstacleIn(await askFence(ports, observation, { ...primary, act: 'try', mark, until: 0 }));
-  return obstacle ? { obstacle } : lagOf(ports, observation, { ...copy, mark });
+  const obstacle = findFenceBlocker(await invokeFence(ports, observation, { ...primary, act: 'try', mark, until: 0 }));
+  return obstacle ? { obstacle } : measureLag(ports, observation, { ...copy, mark });
 };
 
 /**
@@ -137,23 +137,25 @@ export const raiseFence = async (
   ports: FencePorts,
   { observation, mark }: { observation: FenceSubject; mark: string },
 ): Promise<Fence> => {
-  const ends = endsOf(observation);
-  if (!ends) throw new PlanChanged('the address of the primary is no longer known');
-  const { primary, copy } = ends;
+  const endpoints = getFenceEndpoints(observation);
+  if (!endpoints) throw new PlanChanged('the address of the primary is no longer known');
+  const { primary, copy } = endpoints;
   const raisedAt = ports.clock.now().toISOString();
   const until = leaseEnd(ports);
-  const result = await askFence(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
+  const result = await invokeFence(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
   const found = valueIfAnswered(result)?.shards ?? [];
-  const fence: Fence = { ...primary, mark, raisedAt, until, ...startOf(found) };
-  const refused = obstacleIn(result) ?? (fence.shards.length < found.length ? unidentified : undefined);
-  const { lag, obstacle } = refused ? { obstacle: refused } : await lagOf(ports, observation, { ...copy, mark });
-  const isHere = typeof lag === 'number';
+  const fence: Fence = { ...primary, mark, raisedAt, until, ...recordBaseline(found) };
+  const raiseBlocker = findFenceBlocker(result) ?? (fence.shards.length < found.length ? unidentifiedNode : undefined);
+  const { lag, obstacle } = raiseBlocker
+    ? { obstacle: raiseBlocker }
+    : await measureLag(ports, observation, { ...copy, mark });
+  const isReplicated = typeof lag === 'number';
   const isShort = fence.until - ports.clock.now().getTime() < untilNextCheckMs;
-  const held = isHere && isShort ? await renewFence(ports, observation, fence) : fence;
-  if (isHere && held.broken === undefined) return held;
+  const renewed = isReplicated && isShort ? await renewFence(ports, observation, fence) : fence;
+  if (isReplicated && renewed.broken === undefined) return renewed;
   await lowerFence(ports, observation, fence);
-  if (held.broken !== undefined)
-    throw new PlanChanged(`the switchover stopped before its call. FenceUnavailable: ${held.broken}`);
+  if (renewed.broken !== undefined)
+    throw new PlanChanged(`the switchover stopped before its call. FenceUnavailable: ${renewed.broken}`);
   throw new PlanChanged(
     obstacle
       ? `the switchover stopped before its call. ${obstacle.guard}: ${obstacle.reason}`
@@ -161,13 +163,13 @@ export const raiseFence = async (
   );
 };
 
-const unidentified = {
+const unidentifiedNode = {
   guard: 'FenceUnavailable',
   reason: 'a node of the primary does not report its process and its replication offset',
 } as const;
 
 /** Records the state of the nodes when a fence is raised. Each renewal is compared with this baseline. */
-const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
+const recordBaseline = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
   const counts = found.flatMap(({ shard, changes }) => (changes ? [[shard, changes] as const] : []));
   return {
     shards: found.flatMap(({ shard, process, position }) =>
@@ -178,10 +180,10 @@ const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes
 };
 
 /** Extends the write pause. If the old primary has become a replica, its waiting clients are released instead. */
-export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<Fence> => {
+export const renewFence = async (ports: FencePorts, subject: DatastoreContext, fence: Fence): Promise<Fence> => {
   const { region, at, mark, changes } = fence;
   const until = leaseEnd(ports);
-  const result = await askFence(ports, subject, {
+  const result = await invokeFence(ports, subject, {
     region,
     at,
     mark,
@@ -189,13 +191,13 @@ export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fen
     until,
     ...(changes && { count: true }),
   });
-  return afterRenewal(fence, result, { now: ports.clock.now(), until });
+  return applyRenewal(fence, result, { now: ports.clock.now(), until });
 };
 
 /** Resumes writes. If no node responds, the fence expires on its own. */
-export const lowerFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<void> => {
+export const lowerFence = async (ports: FencePorts, subject: DatastoreContext, fence: Fence): Promise<void> => {
   const { region, at, mark } = fence;
-  await askFence(ports, subject, { region, at, mark, act: 'lower', until: 0 });
+  await invokeFence(ports, subject, { region, at, mark, act: 'lower', until: 0 });
 };
 
 /**
@@ -204,23 +206,23 @@ export const lowerFence = async (ports: FencePorts, subject: Subject, fence: Fen
  */
 export const proveFence = async (
   ports: FencePorts,
-  subject: Subject,
+  subject: DatastoreContext,
   { fence, parameter, end }: { fence: Fence; parameter: PublishedEndpoint; end: number },
 ): Promise<Fence> => {
   if (fence.broken !== undefined) return fence;
   const target = publishedTarget(asReported(parameter), { access: subject.datastore.access, credentials: undefined });
   if (!target) return { ...fence, broken: 'the address of the new primary is unknown' };
-  const sought = { at: addressOf(target), shards: fence.shards.length, mark: fence.mark };
-  let isHere = valueIfAnswered(await findMark(ports, subject, sought));
-  while (isHere === undefined && ports.clock.now().getTime() < end) {
+  const query = { at: toCacheAddress(target), shards: fence.shards.length, mark: fence.mark };
+  let isReplicated = valueIfAnswered(await findMark(ports, subject, query));
+  while (isReplicated === undefined && ports.clock.now().getTime() < end) {
     await ports.clock.sleep(500);
-    isHere = valueIfAnswered(await findMark(ports, subject, sought));
+    isReplicated = valueIfAnswered(await findMark(ports, subject, query));
   }
-  if (isHere) return fence;
-  const broken = isHere === undefined ? 'could not be checked' : 'was not found';
+  if (isReplicated) return fence;
+  const broken = isReplicated === undefined ? 'could not be checked' : 'was not found';
   return {
     ...fence,
     broken: `the old primary's last write ${broken} on the new primary`,
-    ...(isHere === false && { isMarkLost: true }),
+    ...(isReplicated === false && { isMarkLost: true }),
   };
 };

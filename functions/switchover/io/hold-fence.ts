@@ -1,24 +1,24 @@
 import type { Fence } from '../../contract/fence.ts';
-import { fenceOf, type Intent } from '../../contract/journal.ts';
+import { fromStoredFence, type Intent } from '../../contract/journal.ts';
 import type { RunState } from '../../contract/run-state.ts';
-import type { TouchAnswer } from '../../contract/touch.ts';
+import type { TouchResponse } from '../../contract/touch.ts';
 import type { PromotionObservation } from '../../failover/promotion-status.ts';
 import type { CallResult, Ports } from '../../ports.ts';
-import { wasWithoutEffect } from '../../shared/errors.ts';
-import type { Subject } from '../../state/observation.ts';
-import { localShards } from '../../state/own-region.ts';
+import { callHadNoEffect } from '../../shared/errors.ts';
+import { localShards } from '../../state/local-region.ts';
+import type { DatastoreContext } from '../../state/observation.ts';
 import type { FencePorts } from './fence.ts';
 import { lowerFence, renewFence } from './fence.ts';
 
-type Used = FencePorts & Pick<Ports, 'journal' | 'log'>;
+type HoldFencePorts = FencePorts & Pick<Ports, 'journal' | 'log'>;
 
-interface Called {
+interface FencedCallResult {
   readonly intent: Intent;
   readonly fence: Fence;
 }
 
-interface Behind {
-  readonly subject: Subject;
+interface FencedCall {
+  readonly subject: DatastoreContext;
   readonly raised: Fence;
   readonly call: () => Promise<Intent>;
 }
@@ -31,20 +31,23 @@ const renewEveryMs = 5000;
  * rethrown. If the response was lost, the primary may be moving, so writes stay paused and `CheckPromotion` reads the
  * result.
  */
-export const behindFence = async (ports: Used, { subject, raised, call }: Behind): Promise<Called> => {
+export const callBehindFence = async (
+  ports: HoldFencePorts,
+  { subject, raised, call }: FencedCall,
+): Promise<FencedCallResult> => {
   let fence = raised;
   let isOver = false;
-  const renewing = async (): Promise<void> => {
+  const keepRenewing = async (): Promise<void> => {
     await ports.clock.sleep(renewEveryMs);
     if (isOver) return;
     fence = await renewFence(ports, subject, fence);
-    return renewing();
+    return keepRenewing();
   };
-  void renewing();
+  void keepRenewing();
   try {
     return { intent: await call(), fence };
   } catch (error) {
-    const intent = wasWithoutEffect(error) ? undefined : await notedCall(ports, subject, fence);
+    const intent = callHadNoEffect(error) ? undefined : await findRecordedCall(ports, subject, fence);
     if (intent) {
       ports.log.warn('the result of the ElastiCache call is unknown', {
         datastore: subject.name,
@@ -60,7 +63,11 @@ export const behindFence = async (ports: Used, { subject, raised, call }: Behind
 };
 
 /** The call is recorded before it is sent, so no record means no call. */
-const notedCall = async ({ journal }: Used, { name }: Subject, { mark }: Fence): Promise<Intent | undefined> => {
+const findRecordedCall = async (
+  { journal }: HoldFencePorts,
+  { name }: DatastoreContext,
+  { mark }: Fence,
+): Promise<Intent | undefined> => {
   const { intent } = await journal.readIncident(name);
   return intent?.fence?.mark === mark ? intent : undefined;
 };
@@ -68,12 +75,12 @@ const notedCall = async ({ journal }: Used, { name }: Subject, { mark }: Fence):
 /** Publishing takes less time than this, after which `VerifyCutover` renews the fence. */
 const publishingMs = 8000;
 
-interface Moving {
+interface SwitchoverProgress {
   readonly state: RunState;
   readonly observed: PromotionObservation;
   /** `failed`: the promotion did not take effect in time, so there is nothing to wait for. */
   readonly stage: 'moving' | 'moved' | 'failed';
-  readonly subject: Subject;
+  readonly subject: DatastoreContext;
 }
 
 /**
@@ -85,9 +92,9 @@ interface Moving {
  */
 export const maintainFence = async (
   ports: FencePorts,
-  { state, observed, stage, subject }: Moving,
+  { state, observed, stage, subject }: SwitchoverProgress,
 ): Promise<Fence | undefined> => {
-  const known = state.check?.fence ?? state.promotion?.fence ?? fenceOf(observed.intent);
+  const known = state.check?.fence ?? state.promotion?.fence ?? fromStoredFence(observed.intent);
   if (!known || known.loweredAt !== undefined) return known;
   const fence: Fence = { ...known, ...(isReplica(observed.touch) && { areRolesTrue: true }) };
   const now = ports.clock.now().getTime();
@@ -107,7 +114,7 @@ export const maintainFence = async (
 };
 
 /** Whether every local shard is a replica. */
-const isReplica = (touch: CallResult<TouchAnswer>): boolean => {
+const isReplica = (touch: CallResult<TouchResponse>): boolean => {
   const shards = localShards(touch);
   return shards.length > 0 && shards.every(({ role }) => role === 'slave');
 };

@@ -4,23 +4,23 @@ import { SnsAction } from 'aws-cdk-lib/aws-cloudwatch-actions';
 import type { ITopic } from 'aws-cdk-lib/aws-sns';
 import type { Construct } from 'constructs';
 import type { Config } from '../../../functions/contract/config.ts';
-import { namesIn } from '../../../functions/contract/deployment.ts';
-import { ofOperation } from './descriptions.ts';
-import { type Delay, descriptionIn } from './parts.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { operationalAlarmAdvice } from './descriptions.ts';
+import { buildAlarmDescription, type Delay } from './parts.ts';
 
 /**
  * A recovering Region's first checks take two minutes to reach CloudWatch. A dead `Probe` must open an incident within
  * 12 minutes.
  */
-const wait = Duration.seconds(270);
+const suppressorWaitPeriod = Duration.seconds(270);
 
-interface ChecksStopped {
+interface ChecksStoppedAlarm {
   readonly delay: Delay;
   /** Call this after every dead man's switch has been passed to `delay`. */
-  readonly addAlarm: (beside: Beside) => void;
+  readonly addAlarm: (beside: AlarmDependencies) => void;
 }
 
-interface Beside {
+interface AlarmDependencies {
   /** An alarm that almost never fires. While it does, no incident is opened. */
   readonly suppressor: IAlarm;
   /**
@@ -40,21 +40,24 @@ interface Beside {
  * per month and adds a resource.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Create_Composite_Alarm_Suppression.html
  */
-export const checksStopped = (
+export const createChecksStoppedAlarm = (
   scope: Construct,
   { config, pager }: { readonly config: Config; readonly pager: ITopic },
-): ChecksStopped => {
+): ChecksStoppedAlarm => {
   const rules: IAlarmRule[] = [];
   return {
     delay: (alarm, state) => rules.push(AlarmRule.fromAlarm(alarm, state)),
     addAlarm: ({ suppressor, schedules }) => {
       if (rules.length === 0) return;
       const alarm = new CompositeAlarm(scope, 'ChecksStopped', {
-        compositeAlarmName: namesIn(config).operationAlarm('checks-stopped'),
-        alarmDescription: descriptionIn(config, { section: 'checks-stopped', advice: ofOperation['checks-stopped'] }),
+        compositeAlarmName: deploymentNames(config).operationAlarm('checks-stopped'),
+        alarmDescription: buildAlarmDescription(config, {
+          section: 'checks-stopped',
+          advice: operationalAlarmAdvice['checks-stopped'],
+        }),
         alarmRule: AlarmRule.anyOf(...rules),
         actionsSuppressor: suppressor,
-        actionsSuppressorWaitPeriod: wait,
+        actionsSuppressorWaitPeriod: suppressorWaitPeriod,
         actionsSuppressorExtensionPeriod: Duration.minutes(1),
       });
       alarm.addAlarmAction(new SnsAction(pager));

@@ -14,8 +14,8 @@ import { Construct } from 'constructs';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { metrics, names } from '../../../functions/contract/names.ts';
 import { probeIntervalSeconds } from '../../../functions/contract/policy.ts';
-import { ofDatastore } from './descriptions.ts';
-import { descriptionIn, metricOf, type Paging, perMinute } from './parts.ts';
+import { datastoreAlarmAdvice } from './descriptions.ts';
+import { buildAlarmDescription, createSubjectMetric, type Paging, perMinute } from './parts.ts';
 
 export interface DatastoreAlarmsProps extends Paging {
   readonly name: string;
@@ -50,37 +50,40 @@ export class DatastoreAlarms extends Construct {
     const evidence = [
       new Alarm(this, 'DataArriving', {
         alarmName: names.dataArrivingAlarm(name),
-        alarmDescription: descriptionIn(config, {
+        alarmDescription: buildAlarmDescription(config, {
           section: 'data-arriving',
-          advice: ofDatastore(name)['data-arriving'],
+          advice: datastoreAlarmAdvice(name)['data-arriving'],
         }),
-        metric: metricOf(metrics.dataArriving, { name, period, statistic: Stats.MAXIMUM }),
+        metric: createSubjectMetric(metrics.dataArriving, { name, period, statistic: Stats.MAXIMUM }),
         ...belowOne,
         ...twoOfThree,
       }),
       new Alarm(this, 'PrimaryReachable', {
         alarmName: names.primaryReachableAlarm(name),
-        alarmDescription: descriptionIn(config, {
+        alarmDescription: buildAlarmDescription(config, {
           section: 'primary-reachable',
-          advice: ofDatastore(name)['primary-reachable'],
+          advice: datastoreAlarmAdvice(name)['primary-reachable'],
         }),
-        metric: metricOf(metrics.primaryReachable, { name, period, statistic: Stats.MAXIMUM }),
+        metric: createSubjectMetric(metrics.primaryReachable, { name, period, statistic: Stats.MAXIMUM }),
         ...belowOne,
         ...twoOfThree,
       }),
     ];
     // Three minutes in every profile, because there can be one minute without data between two Probe invocations.
-    const ran = new Alarm(this, 'ProbeRan', {
+    const probeRan = new Alarm(this, 'ProbeRan', {
       alarmName: names.probeRanAlarm(name),
-      alarmDescription: descriptionIn(config, { section: 'probe-ran', advice: ofDatastore(name)['probe-ran'] }),
-      metric: metricOf(metrics.probeRan, { name, ...perMinute }),
+      alarmDescription: buildAlarmDescription(config, {
+        section: 'probe-ran',
+        advice: datastoreAlarmAdvice(name)['probe-ran'],
+      }),
+      metric: createSubjectMetric(metrics.probeRan, { name, ...perMinute }),
       ...belowOne,
       evaluationPeriods: 3,
       datapointsToAlarm: 3,
       treatMissingData: TreatMissingData.BREACHING,
     });
-    page(ran, { stoppedIn: AlarmState.ALARM });
-    if (config.fewerWakes) waitForFirstData(ran);
+    page(probeRan, { stoppedIn: AlarmState.ALARM });
+    if (config.fewerWakes) waitForFirstData(probeRan);
 
     for (const composite of compositeAlarms(this, props)) composite.node.addDependency(...evidence);
   }
@@ -111,7 +114,10 @@ const compositeAlarms = (
   // determine whether the primary is reachable.
   const primaryDown = new CompositeAlarm(scope, 'PrimaryDown', {
     compositeAlarmName: names.primaryDownAlarm(name),
-    alarmDescription: descriptionIn(config, { section: 'primary-down', advice: ofDatastore(name)['primary-down'] }),
+    alarmDescription: buildAlarmDescription(config, {
+      section: 'primary-down',
+      advice: datastoreAlarmAdvice(name)['primary-down'],
+    }),
     alarmRule: AlarmRule.fromString(`${noData} AND NOT ${reachable}`),
   });
   primaryDown.addAlarmAction(receive);
@@ -121,9 +127,9 @@ const compositeAlarms = (
 
   const replicationBroken = new CompositeAlarm(scope, 'ReplicationBroken', {
     compositeAlarmName: names.replicationBrokenAlarm(name),
-    alarmDescription: descriptionIn(config, {
+    alarmDescription: buildAlarmDescription(config, {
       section: 'replication-broken',
-      advice: ofDatastore(name)['replication-broken'],
+      advice: datastoreAlarmAdvice(name)['replication-broken'],
     }),
     alarmRule: AlarmRule.fromString(`${noData} AND ${reachable}`),
   });

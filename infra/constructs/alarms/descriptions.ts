@@ -1,5 +1,5 @@
 import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
-import type { OperationTrouble } from '../../../functions/contract/names.ts';
+import type { OperationalAlarm } from '../../../functions/contract/names.ts';
 
 /*
  * The alarm descriptions, which state what happened and what to do first. script/write-runbook.ts also reads them, so
@@ -7,7 +7,7 @@ import type { OperationTrouble } from '../../../functions/contract/names.ts';
  */
 
 /** The descriptions of one datastore's alarms. */
-export const ofDatastore = (name: string) => ({
+export const datastoreAlarmAdvice = (name: string) => ({
   'data-arriving': `This Region is not receiving data from the primary of ${name}. This alarm does not page. See primary-down or replication-broken.`,
   'primary-reachable': `Test writes from this Region to the primary of ${name} are failing. This alarm does not page. If clients can write, fix the network path.`,
   'probe-ran': advice`Unknown whether clients of ${name} can write. Run: ${gdf(`status ${name}`)}. No health check of ${name} has completed in this Region for 3 minutes. Checks are not running, a shard is down, or authentication is failing. After a deployment or an outage in this Region, this alarm clears within 10 minutes.`,
@@ -16,13 +16,13 @@ export const ofDatastore = (name: string) => ({
 });
 
 /** The description of one cache's `backup-age` alarm. */
-export const ofBackupAge = (name: string, every: string): Advice =>
+export const backupAgeAlarmAdvice = (name: string, every: string): Advice =>
   `Clients of ${name} are not affected, but a restore would lose more than planned. Find out why its backups are failing or suspect. The last good backup in this Region is older than 2 x ${every} or missing, or its age is not being measured.`;
 
 /**
  * The descriptions of the alarms on the orchestrator itself. None of these alarms indicates whether clients can write.
  */
-export const ofOperation: Readonly<Record<OperationTrouble, Advice>> = {
+export const operationalAlarmAdvice: Readonly<Record<OperationalAlarm, Advice>> = {
   'executions-failed': advice`A failover workflow run failed. To see whether clients can write, run: ${gdf('status')}. To see the error, run: ${gdf('history')}.`,
   'executions-timed-out': advice`If the reason says TEST, someone ran ${gdf('ready --page')}. No action is required. Otherwise, a failover workflow run timed out after 50 hours. To see whether clients can write, run: ${gdf('status')}.`,
   'executions-aborted': advice`Someone stopped a failover workflow run. A promotion may still be in progress. To see whether clients can write, run: ${gdf('status')}.`,

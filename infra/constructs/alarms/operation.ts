@@ -2,12 +2,12 @@ import { Alarm, type AlarmProps, type IMetric, TreatMissingData } from 'aws-cdk-
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
-import { namesIn } from '../../../functions/contract/deployment.ts';
-import type { OperationTrouble } from '../../../functions/contract/names.ts';
-import { ofOperation } from './descriptions.ts';
-import { descriptionIn, type Paging, perMinute, threeOfFive } from './parts.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import type { OperationalAlarm } from '../../../functions/contract/names.ts';
+import { operationalAlarmAdvice } from './descriptions.ts';
+import { buildAlarmDescription, type Paging, perMinute, threeOfFive } from './parts.ts';
 
-export interface OperationAlarmsProps extends Paging {
+export interface OperationalAlarmsProps extends Paging {
   readonly stateMachine: StateMachine;
   /** Undefined if this Region has no game days. */
   readonly gameDay: StateMachine | undefined;
@@ -16,43 +16,53 @@ export interface OperationAlarmsProps extends Paging {
 }
 
 /** Alarms on the orchestrator itself, for failures that the functions cannot report. All of them page. */
-export class OperationAlarms extends Construct {
+export class OperationalAlarms extends Construct {
   /** The alarm that is least likely to fire. If it does, it stays active for only a minute. */
   readonly timedOut: Alarm;
 
-  constructor(scope: Construct, id: string, props: OperationAlarmsProps) {
+  constructor(scope: Construct, id: string, props: OperationalAlarmsProps) {
     super(scope, id);
     const { stateMachine, gameDay, reconcile, receiveAlarm, config, page } = props;
-    const pageOn = (id: string, trouble: OperationTrouble, when: Condition): Alarm => {
+    const addPagingAlarm = (id: string, alarmKey: OperationalAlarm, condition: Condition): Alarm => {
       const alarm = new Alarm(this, id, {
-        alarmName: namesIn(config).operationAlarm(trouble),
-        alarmDescription: descriptionIn(config, { section: trouble, advice: ofOperation[trouble] }),
+        alarmName: deploymentNames(config).operationAlarm(alarmKey),
+        alarmDescription: buildAlarmDescription(config, {
+          section: alarmKey,
+          advice: operationalAlarmAdvice[alarmKey],
+        }),
         threshold: 1,
         treatMissingData: TreatMissingData.NOT_BREACHING,
-        ...when,
+        ...condition,
       });
       page(alarm);
       return alarm;
     };
 
-    pageOn('ExecutionsFailed', 'executions-failed', atOnce(stateMachine.metricFailed(perMinute)));
-    this.timedOut = pageOn(
+    addPagingAlarm('ExecutionsFailed', 'executions-failed', onFirstBreach(stateMachine.metricFailed(perMinute)));
+    this.timedOut = addPagingAlarm(
       'ExecutionsTimedOut',
       'executions-timed-out',
-      atOnce(stateMachine.metricTimedOut(perMinute)),
+      onFirstBreach(stateMachine.metricTimedOut(perMinute)),
     );
-    pageOn('ExecutionsAborted', 'executions-aborted', atOnce(stateMachine.metricAborted(perMinute)));
+    addPagingAlarm('ExecutionsAborted', 'executions-aborted', onFirstBreach(stateMachine.metricAborted(perMinute)));
     if (gameDay) {
-      pageOn('GameDaysFailed', 'game-days-failed', atOnce(gameDay.metricFailed(perMinute)));
-      pageOn('GameDaysAborted', 'game-days-aborted', atOnce(gameDay.metricAborted(perMinute)));
+      addPagingAlarm('GameDaysFailed', 'game-days-failed', onFirstBreach(gameDay.metricFailed(perMinute)));
+      addPagingAlarm('GameDaysAborted', 'game-days-aborted', onFirstBreach(gameDay.metricAborted(perMinute)));
     }
     // Lambda drops an event after the last retry or when the event is too old.
     // https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html
-    pageOn('AlarmsDropped', 'alarms-dropped', atOnce(receiveAlarm.metric('AsyncEventsDropped', perMinute)));
-    pageOn('ReconcileFailing', 'reconcile-failing', { metric: reconcile.metricErrors(perMinute), ...threeOfFive });
+    addPagingAlarm(
+      'AlarmsDropped',
+      'alarms-dropped',
+      onFirstBreach(receiveAlarm.metric('AsyncEventsDropped', perMinute)),
+    );
+    addPagingAlarm('ReconcileFailing', 'reconcile-failing', {
+      metric: reconcile.metricErrors(perMinute),
+      ...threeOfFive,
+    });
   }
 }
 
 type Condition = Pick<AlarmProps, 'metric' | 'evaluationPeriods' | 'datapointsToAlarm'>;
 
-const atOnce = (metric: IMetric): Condition => ({ metric, evaluationPeriods: 1, datapointsToAlarm: 1 });
+const onFirstBreach = (metric: IMetric): Condition => ({ metric, evaluationPeriods: 1, datapointsToAlarm: 1 });

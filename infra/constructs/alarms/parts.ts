@@ -8,9 +8,9 @@ import { metrics } from '../../../functions/contract/names.ts';
 import type { Topics } from '../topic.ts';
 
 /** Adds the paging actions to an alarm. */
-type PageOn = (alarm: AlarmBase, when?: When) => void;
+type AddPageActions = (alarm: AlarmBase, when?: PageOptions) => void;
 
-interface When {
+interface PageOptions {
   /** Also pages when the alarm has no data. With `quiet`, that state is not sent to the pager. */
   readonly withoutData?: true | 'quiet';
   /**
@@ -30,33 +30,33 @@ export type Delay = (alarm: AlarmBase, state: PagedState) => void;
  * from composite alarms and can receive stopped checks through `delay`. The pager and chat also receive the `OK`, which
  * resolves the incident.
  */
-export const pageThrough =
+export const createPageAction =
   (
     { plain, pager, chat }: Partial<Topics>,
     { wakeOnCompositeAlarms = true, delay }: Pick<Config, 'wakeOnCompositeAlarms'> & { delay?: Delay | undefined } = {},
-  ): PageOn =>
+  ): AddPageActions =>
   (alarm, { withoutData, stoppedIn } = {}) => {
-    const mayWake = wakeOnCompositeAlarms || !(alarm instanceof CompositeAlarm);
-    const pagerIn = (state: PagedState) => (mayWake && !(delay && state === stoppedIn) ? pager : undefined);
-    const actionsOf = (...topics: (ITopic | undefined)[]) =>
+    const sendsToPager = wakeOnCompositeAlarms || !(alarm instanceof CompositeAlarm);
+    const pagerForState = (state: PagedState) => (sendsToPager && !(delay && state === stoppedIn) ? pager : undefined);
+    const toActions = (...topics: (ITopic | undefined)[]) =>
       topics.flatMap((topic) => (topic ? new SnsAction(topic) : []));
-    alarm.addAlarmAction(...actionsOf(plain, pagerIn(AlarmState.ALARM), chat));
-    const pagerWithoutData = withoutData === 'quiet' ? undefined : pagerIn(AlarmState.INSUFFICIENT_DATA);
-    if (withoutData) alarm.addInsufficientDataAction(...actionsOf(plain, pagerWithoutData, chat));
+    alarm.addAlarmAction(...toActions(plain, pagerForState(AlarmState.ALARM), chat));
+    const pagerWithoutData = withoutData === 'quiet' ? undefined : pagerForState(AlarmState.INSUFFICIENT_DATA);
+    if (withoutData) alarm.addInsufficientDataAction(...toActions(plain, pagerWithoutData, chat));
     // The pager still receives the `OK` of a delayed alarm, because its incident may predate the setting.
-    const resolving = actionsOf(mayWake ? pager : undefined, chat);
-    if (resolving.length > 0) alarm.addOkAction(...resolving);
+    const okActions = toActions(sendsToPager ? pager : undefined, chat);
+    if (okActions.length > 0) alarm.addOkAction(...okActions);
     if (stoppedIn) delay?.(alarm, stoppedIn);
   };
 
 /** The properties that an alarm needs for paging. */
 export interface Paging {
-  readonly page: PageOn;
+  readonly page: AddPageActions;
   readonly config: Config;
 }
 
 /** Builds an alarm's description from the advice for its deployment and a link to its runbook section. */
-export const descriptionIn = (
+export const buildAlarmDescription = (
   config: Config,
   { section, advice }: { readonly section: string; readonly advice: Advice },
 ): string => `${print(config, advice)} Runbook: ${print(config, runbookSection(section))}`;
@@ -67,7 +67,7 @@ export const perMinute = { period: Duration.minutes(1), statistic: Stats.SUM };
 export const threeOfFive = { evaluationPeriods: 5, datapointsToAlarm: 3 };
 
 /** Creates one of this project's metrics for the datastore or cache `name`. */
-export const metricOf = (
+export const createSubjectMetric = (
   metricName: string,
   { name, ...aggregation }: { readonly name: string; readonly period: Duration; readonly statistic: string },
 ): Metric =>

@@ -1,15 +1,15 @@
 import { Alarm, AlarmState, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import type { Construct } from 'constructs';
-import { namesIn } from '../../../functions/contract/deployment.ts';
-import type { OperationTrouble } from '../../../functions/contract/names.ts';
-import { ofOperation } from './descriptions.ts';
-import { descriptionIn, type Paging, perMinute, threeOfFive } from './parts.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import type { OperationalAlarm } from '../../../functions/contract/names.ts';
+import { operationalAlarmAdvice } from './descriptions.ts';
+import { buildAlarmDescription, type Paging, perMinute, threeOfFive } from './parts.ts';
 
 interface Props extends Paging {
   /** A function that runs every minute. */
   readonly watch: IFunction;
-  readonly trouble: OperationTrouble;
+  readonly trouble: OperationalAlarm;
 }
 
 /**
@@ -18,11 +18,11 @@ interface Props extends Paging {
  * would page. A new alarm starts in `INSUFFICIENT_DATA`, so it pages for that state only after it has had data.
  * https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html
  */
-export const pageIfUnwatched = (scope: Construct, { watch, trouble, page, config }: Props): void =>
+export const addUnwatchedAlarm = (scope: Construct, { watch, trouble, page, config }: Props): void =>
   page(
     new Alarm(scope, 'Unwatched', {
-      alarmName: namesIn(config).operationAlarm(trouble),
-      alarmDescription: descriptionIn(config, { section: trouble, advice: ofOperation[trouble] }),
+      alarmName: deploymentNames(config).operationAlarm(trouble),
+      alarmDescription: buildAlarmDescription(config, { section: trouble, advice: operationalAlarmAdvice[trouble] }),
       metric: watch.metricErrors(perMinute),
       threshold: 1,
       ...threeOfFive,

@@ -1,40 +1,40 @@
 import {
   type Cluster,
-  clustersOf,
-  datastoreBehind,
-  idsIn,
-  isTestedIn,
-  sourcesIn,
+  clusterIdsInRegion,
+  findBackedUpDatastore,
+  isTestedInRegion,
+  listBackupSources,
+  listCacheClusters,
 } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { namesIn } from '../../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { hasServices } from '../../../functions/contract/ecs-services.ts';
-import { proofKey, traitsOf } from '../../../functions/contract/kinds.ts';
+import { getKindTraits, proofKey } from '../../../functions/contract/kinds.ts';
 import { restoresKey } from '../../../functions/contract/lineage.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { copiedMembers } from '../../../functions/contract/plain-parameters.ts';
 import { variables } from '../../../functions/contract/settings.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, cachesAt, regionsOf } from '../region-context.ts';
+import { arns, cachesInRegion, regionsLocalFirst } from '../region-context.ts';
 import { touchCaches, useCredentials } from './caches.ts';
-import { type Grant, grant, type Statement, together } from './grant.ts';
-import { arnOf, clustersAt, describing } from './kinds.ts';
+import { combineGrants, type Grant, grant, type Statement } from './grant.ts';
+import { describePermissions, getClusterArn, listRegionClusters } from './kinds.ts';
 import { hasManyCaches, isLarge } from './own-names.ts';
 import { recordGrants } from './records.ts';
 import {
   checkAhead,
   checkRestored,
-  onePattern,
+  listTestClusters,
+  onePatternReason,
   readClustersInUse,
   readNodes,
   readPrerequisites,
   removeTests,
+  testCredentials,
   testOrPattern,
-  testsAt,
-  tryLogins,
 } from './restore-tests.ts';
 import { restoreClusters } from './restores.ts';
-import { namedByTime, snapshotGrants } from './snapshots.ts';
+import { backupNameReason, snapshotGrants } from './snapshots.ts';
 
 /**
  * Restricts access to this account's buckets, because anyone can claim a bucket name that is unused or has been
@@ -48,56 +48,66 @@ const usesIam = ({ access: { auth } }: BackedUpCache): boolean => auth !== 'none
 export const backupGrants = (context: RegionContext) => {
   const { config, region } = context;
   const arn = arns(context);
-  const caches = cachesAt(context);
+  const caches = cachesInRegion(context);
   // A datastore member is backed up under the name of a cache that has a different ID in this Region.
   const members = caches.flatMap(([, cache]) =>
-    sourcesIn(config, cache, region).flatMap((id) => (idsIn(cache, region).includes(id) ? [] : [{ id, cache }])),
+    listBackupSources(config, cache, region).flatMap((id) =>
+      clusterIdsInRegion(cache, region).includes(id) ? [] : [{ id, cache }],
+    ),
   );
   const primaries = caches
-    .flatMap(([, cache]) => datastoreBehind(config, cache) ?? [])
+    .flatMap(([, cache]) => findBackedUpDatastore(config, cache) ?? [])
     .flatMap((name) => Object.keys(config.datastores[name]?.replicationGroups ?? {}).map((each) => ({ name, each })));
-  const tests = testsAt(context).ids.map((id) => ({ region, id }));
-  const isProving = caches.some(([, cache]) => traitsOf(cache).needsProof && isTestedIn(cache, region));
-  const regions = [...new Set(caches.flatMap(([, cache]) => regionsOf(cache, context)))];
-  const own = arn.bucket(namesIn(config).backupBucket(region));
-  const copies = arn.bucket(namesIn(config).copyBucket(region));
+  const tests = listTestClusters(context).ids.map((id) => ({ region, id }));
+  const isProving = caches.some(([, cache]) => getKindTraits(cache).needsProof && isTestedInRegion(cache, region));
+  const regions = [...new Set(caches.flatMap(([, cache]) => regionsLocalFirst(cache, context)))];
+  const localBucket = arn.bucket(deploymentNames(config).backupBucket(region));
+  const copies = arn.bucket(deploymentNames(config).copyBucket(region));
   const others = regions
     .filter((each) => each !== region)
-    .flatMap((each) => [namesIn(config).backupBucket(each), namesIn(config).copyBucket(each)].map(arn.bucket));
+    .flatMap((each) =>
+      [deploymentNames(config).backupBucket(each), deploymentNames(config).copyBucket(each)].map(arn.bucket),
+    );
   const zones = [...new Set(caches.flatMap(([, { dns }]) => (dns === 'none' ? [] : dns.zone)))];
-  const because = namedByTime;
+  const because = backupNameReason;
   const conditions = inOwnAccount(context);
-  const endpoints = (of: readonly string[]) =>
-    caches.flatMap(([name]) => of.map((each) => arn.parameter(names.endpointParameter(name), each)));
-  const anyEndpoint = (of: readonly string[]) =>
-    [...new Set(of)].map((each) => arn.parameter(names.endpointParameter('*'), each));
+  const endpoints = (inRegions: readonly string[]) =>
+    caches.flatMap(([name]) => inRegions.map((each) => arn.parameter(names.endpointParameter(name), each)));
+  const anyEndpoint = (inRegions: readonly string[]) =>
+    [...new Set(inRegions)].map((each) => arn.parameter(names.endpointParameter('*'), each));
   /** Creates a read-only grant. With many caches, it uses `patterns` instead of a list of ARNs. */
-  const reads = (statement: Statement, patterns: string[]): Grant =>
-    grant(hasManyCaches(context) ? { ...statement, resources: patterns, because: onePattern } : statement);
+  const readGrant = (statement: Statement, patterns: string[]): Grant =>
+    grant(hasManyCaches(context) ? { ...statement, resources: patterns, because: onePatternReason } : statement);
   const describe = (sid: string, clusters: readonly Cluster[]): Grant =>
-    reads({ sid, ...describing(context, clusters) }, describing(context, clusters, { isPattern: true }).resources);
+    readGrant(
+      { sid, ...describePermissions(context, clusters) },
+      describePermissions(context, clusters, { isPattern: true }).resources,
+    );
   const longList = 'Listing the plain parameters could exceed the policy size limit. None of them contains a secret.';
   const readParameters = { sid: 'ReadCacheEndpoints', actions: ['ssm:GetParameters'] };
-  const readEndpoints = reads({ ...readParameters, resources: endpoints(regions) }, anyEndpoint(regions));
+  const readEndpoints = readGrant({ ...readParameters, resources: endpoints(regions) }, anyEndpoint(regions));
 
   return {
-    readClusters: describe('ReadClusters', [...clustersAt(context), ...members.map(({ id }) => ({ region, id }))]),
+    readClusters: describe('ReadClusters', [
+      ...listRegionClusters(context),
+      ...members.map(({ id }) => ({ region, id })),
+    ]),
     /** With many caches, `readClusters` already covers this. */
     readTests: describe('ReadTestClusters', hasManyCaches(context) ? [] : tests),
     connectToTests: grant({
       sid: 'ConnectToTestClusters',
       actions: ['elasticache:Connect'],
       resources: caches.some(([, cache]) => usesIam(cache))
-        ? [...new Set(tests.map((test) => arnOf(context, test, testOrPattern(context, test.id))))]
+        ? [...new Set(tests.map((test) => getClusterArn(context, test, testOrPattern(context, test.id))))]
         : [],
-      ...(hasManyCaches(context) && { because: onePattern }),
+      ...(hasManyCaches(context) && { because: onePatternReason }),
     }),
     connectToMembers: grant({
       sid: 'ConnectToMembers',
       actions: ['elasticache:Connect'],
       resources: members.flatMap(({ id, cache }) => (usesIam(cache) ? [arn.replicationGroup(id, region)] : [])),
     }),
-    readPrimaries: reads(
+    readPrimaries: readGrant(
       {
         sid: 'ReadEndpointsOfDatastores',
         actions: ['ssm:GetParameters'],
@@ -107,7 +117,7 @@ export const backupGrants = (context: RegionContext) => {
     ),
     readOtherClusters: describe(
       'ReadOtherClusters',
-      caches.flatMap(([, cache]) => clustersOf(cache)).filter((each) => each.region !== region),
+      caches.flatMap(([, cache]) => listCacheClusters(cache)).filter((each) => each.region !== region),
     ),
     /** A cluster's own Region confirms that the cluster is down and counts its keys. */
     touchCaches: touchCaches('TouchBackedUpCaches', { caches, context, everywhere: true }),
@@ -137,7 +147,7 @@ export const backupGrants = (context: RegionContext) => {
     publishEndpoint: grant({
       sid: 'PublishCacheEndpoint',
       actions: ['ssm:PutParameter'],
-      resources: caches.flatMap((each) => publishedOf(context, each)).map((name) => arn.parameter(name)),
+      resources: caches.flatMap((each) => listPublishedParameters(context, each)).map((name) => arn.parameter(name)),
       ...(isLarge(context) && { because: longList }),
     }),
     ...recordGrants(
@@ -147,14 +157,14 @@ export const backupGrants = (context: RegionContext) => {
 
     ...snapshotGrants(context),
     /** A listing includes each file's size and ETag, so the functions do not need to read the data. */
-    readBackups: together(
-      grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [own, copies], conditions }),
+    readBackups: combineGrants(
+      grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [localBucket, copies], conditions }),
       grant({
         sid: 'ReadManifests',
         actions: ['s3:GetObject'],
         conditions,
         because,
-        resources: [`${own}/*.json`, `${copies}/*.json`],
+        resources: [`${localBucket}/*.json`, `${copies}/*.json`],
       }),
     ),
     /**
@@ -168,7 +178,7 @@ export const backupGrants = (context: RegionContext) => {
       resources: others.flatMap((bucket) => [bucket, `${bucket}/*.json`]),
     }),
     /** A dry run reports whether the DNS record could be updated. */
-    checkRecords: reads(
+    checkRecords: readGrant(
       {
         sid: 'CheckRecords',
         actions: ['route53:ListResourceRecordSets', 'route53:ListResourceRecordSetProtections'],
@@ -181,28 +191,28 @@ export const backupGrants = (context: RegionContext) => {
       sid: 'LoadBackups',
       actions: ['s3:GetObject'],
       because,
-      resources: caches.some(([, { restore }]) => restore[region]) ? [`${own}/*`, `${copies}/*`] : [],
+      resources: caches.some(([, { restore }]) => restore[region]) ? [`${localBucket}/*`, `${copies}/*`] : [],
     }),
     writeManifests: grant({
       sid: 'WriteManifests',
       actions: ['s3:PutObject'],
       conditions,
       because,
-      resources: [`${own}/*.json`],
+      resources: [`${localBucket}/*.json`],
     }),
     noteRestores: grant({
       sid: 'NoteRestores',
       actions: ['s3:PutObject'],
       conditions,
       because: 'One pattern matches the same file for every cache.',
-      resources: [`${own}/${restoresKey('*')}`],
+      resources: [`${localBucket}/${restoresKey('*')}`],
     }),
     noteProofs: grant({
       sid: 'NoteProofs',
       actions: ['s3:PutObject'],
       conditions,
       because: 'One pattern matches the same file for every cache.',
-      resources: isProving ? [`${own}/${proofKey('*')}`] : [],
+      resources: isProving ? [`${localBucket}/${proofKey('*')}`] : [],
     }),
     startBackups: grant(
       { sid: 'StartBackups', actions: ['states:StartExecution'], resources: [arn.workflow(names.backup)] },
@@ -213,7 +223,7 @@ export const backupGrants = (context: RegionContext) => {
       actions: ['s3:DeleteObject'],
       conditions,
       because,
-      resources: [`${own}/*`, `${copies}/*`],
+      resources: [`${localBucket}/*`, `${copies}/*`],
     }),
     /** Check whether a restore is in progress in any of the caches' Regions. */
     readRestores: grant({
@@ -227,7 +237,7 @@ export const backupGrants = (context: RegionContext) => {
     readNodes: readNodes(context),
     readClustersInUse: readClustersInUse(context),
     removeTests: removeTests(context),
-    tryLogins: tryLogins(context),
+    tryLogins: testCredentials(context),
     checkAhead: checkAhead(context),
     checkRestored: checkRestored(context),
     warmUp: grant({
@@ -242,7 +252,7 @@ export type BackupGrants = ReturnType<typeof backupGrants>;
 /**
  * The parameters that a cache's clients read. A cache has no switch or acknowledgement parameter under the same path.
  */
-const publishedOf = (context: RegionContext, [name, cache]: readonly [string, BackedUpCache]): string[] => {
+const listPublishedParameters = (context: RegionContext, [name, cache]: readonly [string, BackedUpCache]): string[] => {
   const copies = copiedMembers(cache).map((member) => names.plainParameter(name, member));
   return copies.length > 0 && isLarge(context)
     ? [names.parametersOf(name)]

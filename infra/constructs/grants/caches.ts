@@ -1,17 +1,17 @@
-import { idsIn, type WithClusters } from '../../../functions/contract/backup-clusters.ts';
+import { clusterIdsInRegion, type WithClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
-import { groupIdIn } from '../../../functions/contract/config-regions.ts';
+import { getReplicationGroupId } from '../../../functions/contract/config-regions.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, datastoresAt, otherRegions, regionsOf } from '../region-context.ts';
-import { type Grant, grant, together } from './grant.ts';
-import { arnOf } from './kinds.ts';
+import { arns, datastoresInRegion, otherRegions, regionsLocalFirst } from '../region-context.ts';
+import { combineGrants, type Grant, grant } from './grant.ts';
+import { getClusterArn } from './kinds.ts';
 import { listsOwnNames, nameOrPattern } from './own-names.ts';
 
 /** Permissions for the ElastiCache API and for the caches themselves. */
 export const cacheGrants = (context: RegionContext) => {
   const arn = arns(context);
-  const here = datastoresAt(context);
+  const localDatastores = datastoresInRegion(context);
   const describeGroups = (sid: string, regions: readonly string[]) => ({
     sid,
     actions: ['elasticache:DescribeGlobalReplicationGroups'],
@@ -22,8 +22,8 @@ export const cacheGrants = (context: RegionContext) => {
   const { statements: describeOwnMember } = grant({
     sid: 'ReadOwnMember',
     actions: ['elasticache:DescribeReplicationGroups'],
-    resources: here.map(([, { replicationGroups }]) =>
-      arn.replicationGroup(groupIdIn({ replicationGroups }, context.region), context.region),
+    resources: localDatastores.map(([, { replicationGroups }]) =>
+      arn.replicationGroup(getReplicationGroupId({ replicationGroups }, context.region), context.region),
     ),
   });
 
@@ -36,7 +36,9 @@ export const cacheGrants = (context: RegionContext) => {
     promoteThisRegion: grant({
       sid: 'PromoteThisRegion',
       actions: ['elasticache:FailoverGlobalReplicationGroup'],
-      resources: here.map(([, { globalReplicationGroupId }]) => arn.globalReplicationGroup(globalReplicationGroupId)),
+      resources: localDatastores.map(([, { globalReplicationGroupId }]) =>
+        arn.globalReplicationGroup(globalReplicationGroupId),
+      ),
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
     }),
     /**
@@ -46,7 +48,7 @@ export const cacheGrants = (context: RegionContext) => {
     separateThisRegion: grant({
       sid: 'SeparateThisRegion',
       actions: ['elasticache:DisassociateGlobalReplicationGroup'],
-      resources: here
+      resources: localDatastores
         .filter(([, { policy }]) => policy.separation === 'approve')
         .map(([, { globalReplicationGroupId }]) => arn.globalReplicationGroup(globalReplicationGroupId)),
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
@@ -61,7 +63,9 @@ export const cacheGrants = (context: RegionContext) => {
     /** Read parameter groups and user names to compare the members. The responses do not contain passwords. */
     readClusterSettings: grant({
       sid: 'ReadClusterSettings',
-      actions: ['CacheClusters', 'CacheParameters', 'UserGroups', 'Users'].map((what) => `elasticache:Describe${what}`),
+      actions: ['CacheClusters', 'CacheParameters', 'UserGroups', 'Users'].map(
+        (resourceType) => `elasticache:Describe${resourceType}`,
+      ),
       resources: ['*'],
       conditions: { StringEquals: { 'aws:RequestedRegion': [context.region, ...otherRegions(context)] } },
       because: 'ElastiCache generates the node and parameter group names, and listing users requires *.',
@@ -70,33 +74,35 @@ export const cacheGrants = (context: RegionContext) => {
      * Read the caches and write a canary key to them. If there is no network path, the primary Region performs the
      * write.
      */
-    touchCaches: touchCaches('TouchCaches', { caches: here, context }),
+    touchCaches: touchCaches('TouchCaches', { caches: localDatastores, context }),
     /**
      * Pause writes on the primary in any Region, and check whether its last write has been replicated to this Region.
      */
     fenceCaches: grant({
       sid: 'FenceCaches',
       actions: ['lambda:InvokeFunction'],
-      resources: here.flatMap(([name, datastore]) =>
-        regionsOf(datastore, context).map((region) => arn.function(names.fenceCache(name), region)),
+      resources: localDatastores.flatMap(([name, datastore]) =>
+        regionsLocalFirst(datastore, context).map((region) => arn.function(names.fenceCache(name), region)),
       ),
     }),
     /** Keep this Region's `FenceCache` warm. */
     warmFences: grant({
       sid: 'WarmFences',
       actions: ['lambda:InvokeFunction'],
-      resources: [...new Set(here.map(([name]) => arn.function(names.fenceCache(nameOrPattern(context, name)))))],
+      resources: [
+        ...new Set(localDatastores.map(([name]) => arn.function(names.fenceCache(nameOrPattern(context, name))))),
+      ],
       because: 'One pattern matches the FenceCache function of every datastore.',
     }),
     useCredentials: useCredentials(
-      here.map(([, datastore]) => datastore),
+      localDatastores.map(([, datastore]) => datastore),
       context,
     ),
   };
 };
 
 /** Above this count, the other Regions' ARNs might not fit in the policies, so one pattern is used per Region. */
-const maxNamed = 20;
+const maxListedArns = 20;
 
 /**
  * Invoke `TouchCache` in this Region and in the Regions that its network cannot reach, or in all Regions with
@@ -115,18 +121,20 @@ export const touchCaches = (
   },
 ): Grant => {
   const arn = arns(context);
-  const touched = caches.flatMap(([name, cache]) => {
+  const targets = caches.flatMap(([name, cache]) => {
     const regions =
-      cache.network[context.region]?.reachesOthers && !everywhere ? [context.region] : regionsOf(cache, context);
+      cache.network[context.region]?.reachesOthers && !everywhere
+        ? [context.region]
+        : regionsLocalFirst(cache, context);
     return regions.map((region) => ({ name, region }));
   });
-  const isMany = !listsOwnNames(context) && touched.length > Math.max(caches.length, maxNamed);
-  const resources = touched.map(({ name, region }) => arn.function(names.touchCache(isMany ? '*' : name), region));
+  const usesPattern = !listsOwnNames(context) && targets.length > Math.max(caches.length, maxListedArns);
+  const resources = targets.map(({ name, region }) => arn.function(names.touchCache(usesPattern ? '*' : name), region));
   return grant({
     sid,
     actions: ['lambda:InvokeFunction'],
     resources: [...new Set(resources)],
-    ...(isMany && { because: 'One ARN per cache and Region does not fit in the policies.' }),
+    ...(usesPattern && { because: 'One ARN per cache and Region does not fit in the policies.' }),
   });
 };
 
@@ -142,12 +150,12 @@ export const useCredentials = (
   const connections = datastores.flatMap((datastore) => {
     const { auth } = datastore.access;
     if (auth === 'none' || !('iam' in auth)) return [];
-    return regionsOf(datastore, context).flatMap((region) => [
-      ...idsIn(datastore, region).map((id) => arnOf(context, { region, id })),
+    return regionsLocalFirst(datastore, context).flatMap((region) => [
+      ...clusterIdsInRegion(datastore, region).map((id) => getClusterArn(context, { region, id })),
       arn.cacheUser(auth.iam.user, region),
     ]);
   });
-  return together(
+  return combineGrants(
     grant({ sid: 'ReadSecrets', actions: ['secretsmanager:GetSecretValue'], resources: secrets }),
     grant({ sid: 'ConnectToCaches', actions: ['elasticache:Connect'], resources: [...new Set(connections)] }),
   );

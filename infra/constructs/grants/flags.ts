@@ -1,16 +1,16 @@
-import { namesIn } from '../../../functions/contract/deployment.ts';
-import { takeoverIn } from '../../../functions/contract/takeover.ts';
-import { arns, datastoresAt, type RegionContext } from '../region-context.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { getTakeoverForRegion } from '../../../functions/contract/takeover.ts';
+import { arns, datastoresInRegion, type RegionContext } from '../region-context.ts';
 import { inOwnAccount } from './backups.ts';
-import { type Grant, grant, together } from './grant.ts';
+import { combineGrants, type Grant, grant } from './grant.ts';
 
 /** Permissions for the `dns.takeover` flags. They are empty unless this is a takeover Region. */
 export const flagGrants = (context: RegionContext) => {
   const { config, region } = context;
-  const isRefuge = datastoresAt(context).some(([, datastore]) => takeoverIn(datastore, region));
-  const buckets = isRefuge ? [arns(context).bucket(namesIn(config).flagBucket(region))] : [];
+  const isTakeoverRegion = datastoresInRegion(context).some(([, datastore]) => getTakeoverForRegion(datastore, region));
+  const buckets = isTakeoverRegion ? [arns(context).bucket(deploymentNames(config).flagBucket(region))] : [];
   const conditions = inOwnAccount(context);
-  const onFlags = (sid: string, action: string): Grant =>
+  const flagGrant = (sid: string, action: string): Grant =>
     grant({
       sid,
       actions: [action],
@@ -22,8 +22,8 @@ export const flagGrants = (context: RegionContext) => {
   const list = grant({ sid: 'FindFlags', actions: ['s3:ListBucket'], resources: buckets, conditions });
 
   return {
-    readFlags: together(onFlags('ReadFlags', 's3:GetObject'), list),
-    raiseFlags: onFlags('RaiseFlags', 's3:PutObject'),
-    deleteFlags: onFlags('DeleteFlags', 's3:DeleteObject'),
+    readFlags: combineGrants(flagGrant('ReadFlags', 's3:GetObject'), list),
+    raiseFlags: flagGrant('RaiseFlags', 's3:PutObject'),
+    deleteFlags: flagGrant('DeleteFlags', 's3:DeleteObject'),
   };
 };

@@ -26,15 +26,18 @@ export interface Statement extends PolicyStatementProps {
 const maxCharacters = 4500;
 
 /** Splits a list into parts that each fit in one statement. */
-export const inStatements = <T>(items: readonly T[], lengthOf: (item: T) => number): readonly (readonly T[])[] => {
+export const splitForStatements = <T>(
+  items: readonly T[],
+  getLength: (item: T) => number,
+): readonly (readonly T[])[] => {
   const parts: T[][] = [];
   let length = Number.POSITIVE_INFINITY;
   for (const item of items) {
-    length += lengthOf(item);
+    length += getLength(item);
     if (length <= maxCharacters) parts.at(-1)?.push(item);
     else {
       parts.push([item]);
-      length = lengthOf(item);
+      length = getLength(item);
     }
   }
   return parts;
@@ -45,7 +48,7 @@ export const partSid = (sid: string, index: number): string => (index === 0 ? si
 
 /** Creates a grant for these actions on these resources. If there are no resources, it has no statements. */
 export const grant = (statement: Statement, environment?: Readonly<Record<string, string>>): Grant => ({
-  statements: inStatements(statement.resources, (arn) => arn.length + 3).map((resources, index) => ({
+  statements: splitForStatements(statement.resources, (arn) => arn.length + 3).map((resources, index) => ({
     ...statement,
     sid: partSid(statement.sid, index),
     resources: [...resources],
@@ -54,6 +57,6 @@ export const grant = (statement: Statement, environment?: Readonly<Record<string
 });
 
 /** Combines several grants into one, dropping their environment variables. */
-export const together = (...grants: readonly Grant[]): Grant => ({
+export const combineGrants = (...grants: readonly Grant[]): Grant => ({
   statements: grants.flatMap((each) => each.statements),
 });

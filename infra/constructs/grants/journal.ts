@@ -2,22 +2,26 @@ import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import { severalCaches } from '../../../functions/contract/page.ts';
 import { restartKey } from '../../../functions/contract/restarts.ts';
 import { variables } from '../../../functions/contract/settings.ts';
-import { cachesAt, type RegionContext } from '../region-context.ts';
+import { cachesInRegion, type RegionContext } from '../region-context.ts';
 import { type Grant, grant } from './grant.ts';
 import { isLarge } from './own-names.ts';
 
 /** Permissions for the journal: one grant for each of its three calls, and one for the `Restart` record. */
 export const journalGrants = (journal: ITable) => {
   const environment = { [variables.journalTable]: journal.tableName };
-  const on = (sid: string, ...actions: string[]) => grant({ sid, actions, resources: [journal.tableArn] }, environment);
+  const tableGrant = (sid: string, ...actions: string[]) =>
+    grant({ sid, actions, resources: [journal.tableArn] }, environment);
 
   return {
-    readJournal: on('ReadJournal', 'dynamodb:GetItem'),
+    readJournal: tableGrant('ReadJournal', 'dynamodb:GetItem'),
     /** Compare-and-set updates of locks, intents and epochs. */
-    changeJournal: on('ChangeJournal', 'dynamodb:UpdateItem'),
+    changeJournal: tableGrant('ChangeJournal', 'dynamodb:UpdateItem'),
     /** Put whole items. Used for items that only one function writes. */
-    noteInJournal: on('NoteInJournal', 'dynamodb:PutItem'),
-    noteRestarts: inPartitions(on('NoteRestarts', 'dynamodb:GetItem', 'dynamodb:UpdateItem'), restartKey.datastore),
+    noteInJournal: tableGrant('NoteInJournal', 'dynamodb:PutItem'),
+    noteRestarts: restrictToPartitions(
+      tableGrant('NoteRestarts', 'dynamodb:GetItem', 'dynamodb:UpdateItem'),
+      restartKey.datastore,
+    ),
   };
 };
 
@@ -27,12 +31,12 @@ type Writes = Pick<ReturnType<typeof journalGrants>, 'changeJournal' | 'noteInJo
  * Restricts the write grants for the `backups` functions so that they exclude the datastores' items. A large stack
  * without `compact` may not have room for the longer policies.
  */
-export const journalOfCaches = (context: RegionContext, { changeJournal, noteInJournal }: Writes): Writes => {
+export const cacheJournalGrants = (context: RegionContext, { changeJournal, noteInJournal }: Writes): Writes => {
   if (isLarge(context) && !context.config.compact) return { changeJournal, noteInJournal };
-  const partitions = [...cachesAt(context).map(([name]) => name), severalCaches];
+  const partitions = [...cachesInRegion(context).map(([name]) => name), severalCaches];
   return {
-    changeJournal: inPartitions(changeJournal, partitions),
-    noteInJournal: inPartitions(noteInJournal, partitions),
+    changeJournal: restrictToPartitions(changeJournal, partitions),
+    noteInJournal: restrictToPartitions(noteInJournal, partitions),
   };
 };
 
@@ -40,9 +44,9 @@ export const journalOfCaches = (context: RegionContext, { changeJournal, noteInJ
  * Restricts a journal grant to these partitions, because anyone who can write a datastore's items can trigger a
  * promotion. https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/specifying-conditions.html
  */
-const inPartitions = (given: Grant, partitions: string | readonly string[]): Grant => ({
-  ...given,
-  statements: given.statements.map((statement) => ({
+const restrictToPartitions = (original: Grant, partitions: string | readonly string[]): Grant => ({
+  ...original,
+  statements: original.statements.map((statement) => ({
     ...statement,
     conditions: { 'ForAllValues:StringEquals': { 'dynamodb:LeadingKeys': partitions } },
   })),

@@ -1,6 +1,6 @@
-import { cachesAt, type RegionContext } from '../region-context.ts';
+import { cachesInRegion, type RegionContext } from '../region-context.ts';
 import type { BackupGrants } from './backups.ts';
-import { type Grant, grant, together } from './grant.ts';
+import { combineGrants, type Grant, grant } from './grant.ts';
 import { isServerless } from './kinds.ts';
 
 /**
@@ -50,6 +50,6 @@ export const loadBackupsWithLogs = (
 ): Grant => {
   if (loadBackups.statements.length === 0) return readBackups;
   const listing = readBackups.statements.filter(({ actions }) => !actions.includes('s3:GetObject'));
-  const hasLogs = cachesAt(context).some(([, cache]) => cache.restore[context.region] && !isServerless(cache));
-  return together({ statements: listing }, loadBackups, ...(hasLogs ? [deliverLogs] : []));
+  const hasLogs = cachesInRegion(context).some(([, cache]) => cache.restore[context.region] && !isServerless(cache));
+  return combineGrants({ statements: listing }, loadBackups, ...(hasLogs ? [deliverLogs] : []));
 };

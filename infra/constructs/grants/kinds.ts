@@ -1,7 +1,7 @@
-import { type Cluster, idsIn } from '../../../functions/contract/backup-clusters.ts';
+import { type Cluster, clusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { kindAt } from '../../../functions/contract/kinds.ts';
-import { arns, cachesAt, type RegionContext } from '../region-context.ts';
+import { getClusterKind } from '../../../functions/contract/kinds.ts';
+import { arns, cachesInRegion, type RegionContext } from '../region-context.ts';
 import type { Statement } from './grant.ts';
 
 /**
@@ -12,34 +12,39 @@ import type { Statement } from './grant.ts';
 export const isServerless = ({ kind }: BackedUpCache): boolean => kind === 'serverless';
 
 /** Lists the cluster IDs that the caches can have in this Region. */
-export const clustersAt = (context: RegionContext): readonly Cluster[] =>
-  cachesAt(context).flatMap(([, cache]) => idsIn(cache, context.region).map((id) => ({ region: context.region, id })));
+export const listRegionClusters = (context: RegionContext): readonly Cluster[] =>
+  cachesInRegion(context).flatMap(([, cache]) =>
+    clusterIdsInRegion(cache, context.region).map((id) => ({ region: context.region, id })),
+  );
 
 /**
  * The ARN used for `Connect` and for the cluster that a restore creates with this ID. `idPattern` replaces the ID with
  * a pattern.
  */
-export const arnOf = (context: RegionContext, cluster: Cluster, shown = cluster.id): string => {
+export const getClusterArn = (context: RegionContext, cluster: Cluster, idPattern = cluster.id): string => {
   const { serverlessCache, replicationGroup } = arns(context);
-  return (kindAt(context.config, cluster) === 'serverless' ? serverlessCache : replicationGroup)(shown, cluster.region);
+  return (getClusterKind(context.config, cluster) === 'serverless' ? serverlessCache : replicationGroup)(
+    idPattern,
+    cluster.region,
+  );
 };
 
 /**
  * The actions and resources needed to describe these clusters. With `isPattern`, they also cover all other clusters of
  * the same types in the same Regions.
  */
-export const describing = (
+export const describePermissions = (
   context: RegionContext,
   clusters: readonly Cluster[],
   { isPattern = false } = {},
 ): Pick<Statement, 'actions' | 'resources'> => {
   const calls = clusters.flatMap((cluster) => {
-    const kind = kindAt(context.config, cluster);
-    const shown = isPattern ? '*' : cluster.id;
+    const kind = getClusterKind(context.config, cluster);
+    const idPattern = isPattern ? '*' : cluster.id;
     const action = kind === 'serverless' ? 'DescribeServerlessCaches' : 'DescribeReplicationGroups';
     // After a standalone node is deleted, a restore can create a replication group with the same ID.
-    const node = { action: 'DescribeCacheClusters', resource: arns(context).cluster(shown, cluster.region) };
-    return [{ action, resource: arnOf(context, cluster, shown) }, ...(kind === 'node' ? [node] : [])];
+    const node = { action: 'DescribeCacheClusters', resource: arns(context).cluster(idPattern, cluster.region) };
+    return [{ action, resource: getClusterArn(context, cluster, idPattern) }, ...(kind === 'node' ? [node] : [])];
   });
   return {
     actions: [...new Set(calls.map(({ action }) => `elasticache:${action}`))],

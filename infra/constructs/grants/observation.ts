@@ -1,18 +1,18 @@
 import type { Config } from '../../../functions/contract/config.ts';
 import { configurationHash } from '../../../functions/contract/deployed-settings.ts';
-import { namesIn } from '../../../functions/contract/deployment.ts';
-import { awayOf } from '../../../functions/contract/game-day-setup.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { variables } from '../../../functions/contract/settings.ts';
 import { codeVersion } from '../files.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, datastoresAt, otherRegions } from '../region-context.ts';
+import { arns, datastoresInRegion, otherRegions } from '../region-context.ts';
 import { grant } from './grant.ts';
 
 /** Permissions for CloudWatch and for invoking the witness and `Reconcile`. */
 export const observationGrants = (context: RegionContext) => {
   const arn = arns(context);
-  const clientRegions = datastoresAt(context).flatMap(([, { clientAlarms }]) =>
+  const clientRegions = datastoresInRegion(context).flatMap(([, { clientAlarms }]) =>
     clientAlarms.map(({ region }) => region),
   );
   const readAlarms = (sid: string, regions: readonly string[]) =>
@@ -41,8 +41,8 @@ export const observationGrants = (context: RegionContext) => {
     forceAlarms: grant({
       sid: 'ForceAlarms',
       actions: ['cloudwatch:SetAlarmState'],
-      resources: datastoresAt(context)
-        .filter(([, datastore]) => awayOf(datastore) === context.region)
+      resources: datastoresInRegion(context)
+        .filter(([, datastore]) => getGameDayTarget(datastore) === context.region)
         .flatMap(([name]) => [names.dataArrivingAlarm(name), names.primaryReachableAlarm(name)].map(arn.alarm)),
     }),
     askWitness: grant({
@@ -51,7 +51,7 @@ export const observationGrants = (context: RegionContext) => {
       resources:
         context.config.witness === undefined
           ? []
-          : [arn.function(namesIn(context.config).witness, context.config.witness)],
+          : [arn.function(deploymentNames(context.config).witness, context.config.witness)],
     }),
     readConcurrency: grant({
       sid: 'ReadConcurrency',
@@ -63,17 +63,19 @@ export const observationGrants = (context: RegionContext) => {
     nudgeHere: grant({
       sid: 'NudgeHere',
       actions: ['lambda:InvokeFunction'],
-      resources: [arn.function(namesIn(context.config).reconcile)],
+      resources: [arn.function(deploymentNames(context.config).reconcile)],
     }),
     /** Invoke `Reconcile` in the other Regions immediately, or query which deployment they are running. */
     nudgeOthers: grant(
       {
         sid: 'NudgeOthers',
         actions: ['lambda:InvokeFunction'],
-        resources: otherRegions(context).map((region) => arn.function(namesIn(context.config).reconcile, region)),
+        resources: otherRegions(context).map((region) =>
+          arn.function(deploymentNames(context.config).reconcile, region),
+        ),
       },
       // The function compares the other Regions' deployments with this value.
-      { [variables.deployment]: deploymentOf(context.config) },
+      { [variables.deployment]: deploymentFingerprint(context.config) },
     ),
   };
 };
@@ -82,4 +84,4 @@ export const observationGrants = (context: RegionContext) => {
  * Identifies the deployed configuration and code by their hashes, as `<configuration>/<code>`. Regions with the same
  * deployment have the same value.
  */
-const deploymentOf = (config: Config): string => `${configurationHash(config)}/${codeVersion()}`;
+const deploymentFingerprint = (config: Config): string => `${configurationHash(config)}/${codeVersion()}`;

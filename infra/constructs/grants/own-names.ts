@@ -1,16 +1,16 @@
-import { cachesAt, datastoresAt, type RegionContext } from '../region-context.ts';
+import { cachesInRegion, datastoresInRegion, type RegionContext } from '../region-context.ts';
 
 /**
  * With more caches, the ARN lists that include their test clusters could overflow the inline policy of `CreateCluster`.
  * A managed policy would use another of the stack's 500 resources.
  */
-export const hasManyCaches = (context: RegionContext): boolean => cachesAt(context).length > 4;
+export const hasManyCaches = (context: RegionContext): boolean => cachesInRegion(context).length > 4;
 
 const maxListedDatastores = 10;
 
 /** Whether the stack may be too full for a longer policy, which would need an additional resource. */
 export const isLarge = (context: RegionContext): boolean =>
-  datastoresAt(context).length > maxListedDatastores || hasManyCaches(context);
+  datastoresInRegion(context).length > maxListedDatastores || hasManyCaches(context);
 
 /**
  * Whether each mutating grant lists its datastores and caches explicitly. A pattern would also match those of other

@@ -1,13 +1,13 @@
 import type { Dns } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, datastoresAt } from '../region-context.ts';
-import { grant, inStatements, partSid, type Statement } from './grant.ts';
+import { arns, datastoresInRegion } from '../region-context.ts';
+import { grant, partSid, type Statement, splitForStatements } from './grant.ts';
 
 /** Route 53 permissions for these caches' DNS records. */
 export const recordGrants = (
   context: RegionContext,
-  caches: readonly { readonly dns: Dns }[] = datastoresAt(context).map(([, datastore]) => datastore),
+  caches: readonly { readonly dns: Dns }[] = datastoresInRegion(context).map(([, datastore]) => datastore),
 ) => {
   const arn = arns(context);
   const configured = caches.flatMap(({ dns }) => (dns === 'none' ? [] : [dns]));
@@ -33,24 +33,26 @@ export const recordGrants = (
      * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/specifying-rrset-conditions.html
      */
     changeRecords: {
-      statements: byZone.flatMap(([zone, records], index) => changesIn(arn.zone(zone), records, index)),
+      statements: byZone.flatMap(([zone, records], index) => changeStatements(arn.zone(zone), records, index)),
     },
   };
 };
 
-const changesIn = (zone: string, records: readonly string[], index: number): readonly Statement[] =>
-  inStatements(records, (record) => 2 * record.length + names.epochRecord('').length + 6).map((part, of) => ({
-    sid: partSid(`ChangeRecordsInZone${index}`, of),
-    actions: ['route53:ChangeResourceRecordSets'],
-    resources: [zone],
-    conditions: {
-      'ForAllValues:StringEquals': {
-        'route53:ChangeResourceRecordSetsNormalizedRecordNames': part.flatMap((record) => [
-          record,
-          names.epochRecord(record),
-        ]),
-        'route53:ChangeResourceRecordSetsRecordTypes': ['CNAME', 'TXT'],
-        'route53:ChangeResourceRecordSetsActions': ['CREATE', 'DELETE'],
+const changeStatements = (zone: string, records: readonly string[], index: number): readonly Statement[] =>
+  splitForStatements(records, (record) => 2 * record.length + names.epochRecord('').length + 6).map(
+    (part, partIndex) => ({
+      sid: partSid(`ChangeRecordsInZone${index}`, partIndex),
+      actions: ['route53:ChangeResourceRecordSets'],
+      resources: [zone],
+      conditions: {
+        'ForAllValues:StringEquals': {
+          'route53:ChangeResourceRecordSetsNormalizedRecordNames': part.flatMap((record) => [
+            record,
+            names.epochRecord(record),
+          ]),
+          'route53:ChangeResourceRecordSetsRecordTypes': ['CNAME', 'TXT'],
+          'route53:ChangeResourceRecordSetsActions': ['CREATE', 'DELETE'],
+        },
       },
-    },
-  }));
+    }),
+  );

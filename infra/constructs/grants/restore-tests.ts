@@ -1,18 +1,18 @@
 import {
   type Cluster,
-  clustersOf,
-  isTestedIn,
-  spareIn,
-  testClusterOf,
+  getSpareId,
+  getTestClusterId,
+  isTestedInRegion,
+  listCacheClusters,
   testPrefix,
 } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { isPasswordTried, kindAt } from '../../../functions/contract/kinds.ts';
+import { getClusterKind, isPasswordTested } from '../../../functions/contract/kinds.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, cachesAt, regionsOf } from '../region-context.ts';
-import { type Grant, grant, type Statement, together } from './grant.ts';
-import { clustersAt, describing, isServerless } from './kinds.ts';
+import { arns, cachesInRegion, regionsLocalFirst } from '../region-context.ts';
+import { combineGrants, type Grant, grant, type Statement } from './grant.ts';
+import { describePermissions, isServerless, listRegionClusters } from './kinds.ts';
 import { hasManyCaches, listsOwnNames, nameOrPattern } from './own-names.ts';
 
 /** The permissions for restore tests and for readiness checks during normal operation. */
@@ -34,17 +34,17 @@ export const connectNodes = grant({
   because: 'ElastiCache creates and deletes node network interfaces on behalf of the caller.',
 });
 
-export const onePattern = 'One pattern matches every cache, because a list would not fit in the policies.';
+export const onePatternReason = 'One pattern matches every cache, because a list would not fit in the policies.';
 
 /** The ID or pattern that identifies a test cluster in every grant except the delete grant. */
 export const testOrPattern = (context: RegionContext, id: string): string =>
   hasManyCaches(context) && !listsOwnNames(context) ? `${testPrefix}*` : id;
 
 /** Lists the IDs of these caches' test clusters in this Region, and the names or patterns that match them. */
-export const testsAt = (context: RegionContext, isWanted: (cache: BackedUpCache) => boolean = () => true) => {
+export const listTestClusters = (context: RegionContext, isWanted: (cache: BackedUpCache) => boolean = () => true) => {
   const { config, region } = context;
-  const ids = cachesAt(context).flatMap(([name, cache]) =>
-    isWanted(cache) && isTestedIn(cache, region) ? [testClusterOf(config, name)] : [],
+  const ids = cachesInRegion(context).flatMap(([name, cache]) =>
+    isWanted(cache) && isTestedInRegion(cache, region) ? [getTestClusterId(config, name)] : [],
   );
   return { ids, named: [...new Set(ids.map((id) => testOrPattern(context, id)))] };
 };
@@ -55,9 +55,9 @@ export const testsAt = (context: RegionContext, isWanted: (cache: BackedUpCache)
  */
 export const removeTests = (context: RegionContext): Grant => {
   const arn = arns(context);
-  const groups = testsAt(context, (cache) => !isServerless(cache)).ids;
-  const serverless = testsAt(context, isServerless).ids;
-  return together(
+  const groups = listTestClusters(context, (cache) => !isServerless(cache)).ids;
+  const serverless = listTestClusters(context, isServerless).ids;
+  return combineGrants(
     grant({
       sid: 'RemoveTestClusters',
       actions: ['elasticache:DeleteReplicationGroup'],
@@ -86,16 +86,16 @@ export const removeTests = (context: RegionContext): Grant => {
 
 /** Describe the resources that a restored cluster needs. The responses do not contain passwords or cache data. */
 export const readPrerequisites = (context: RegionContext): Grant => {
-  const caches = cachesAt(context).flatMap(([, cache]) => (cache.restore[context.region] ? [cache] : []));
+  const caches = cachesInRegion(context).flatMap(([, cache]) => (cache.restore[context.region] ? [cache] : []));
   const restored = caches.flatMap(({ restore }) => restore[context.region] ?? []);
-  const ofNodes = caches.every(isServerless)
+  const nodeResourceTypes = caches.every(isServerless)
     ? []
     : ['CacheSubnetGroups', 'CacheParameterGroups', 'CacheEngineVersions'];
-  return together(
+  return combineGrants(
     grant({
       sid: 'ReadPrerequisites',
       actions: [
-        ...[...ofNodes, 'UserGroups', 'Users'].map((what) => `elasticache:Describe${what}`),
+        ...[...nodeResourceTypes, 'UserGroups', 'Users'].map((resourceType) => `elasticache:Describe${resourceType}`),
         'ec2:DescribeSecurityGroups',
         ...(caches.some(isServerless) ? ['ec2:DescribeSubnets'] : []),
       ],
@@ -114,7 +114,7 @@ export const readPrerequisites = (context: RegionContext): Grant => {
 
 /** Check whether the `warmUp` functions exist, without access to their code or environment variables. */
 const findWarmUps = (context: RegionContext): Grant => {
-  const configured = cachesAt(context).flatMap(([, { restore }]) => restore[context.region]?.warmUp ?? []);
+  const configured = cachesInRegion(context).flatMap(([, { restore }]) => restore[context.region]?.warmUp ?? []);
   // IAM authorises a call for an alias against the function's ARN.
   const named = [...new Set(configured.flatMap((arn) => [arn, arn.split(':', 7).join(':')]))];
   const isPattern = hasManyCaches(context) && named.length > 0;
@@ -122,63 +122,66 @@ const findWarmUps = (context: RegionContext): Grant => {
     sid: 'FindWarmUps',
     actions: ['lambda:GetFunctionConcurrency', 'lambda:GetAlias', 'lambda:GetRuntimeManagementConfig'],
     resources: isPattern ? [arns(context).function('*', context.region)] : named,
-    ...(isPattern && { because: onePattern }),
+    ...(isPattern && { because: onePatternReason }),
   });
 };
 
 /** Test this Region's secret against the active cluster. With a spare, that cluster can also be in this Region. */
-export const tryLogins = (context: RegionContext): Grant => {
+export const testCredentials = (context: RegionContext): Grant => {
   const arn = arns(context);
-  const others = cachesAt(context)
-    .filter(([, cache]) => isPasswordTried(cache, context.region))
+  const others = cachesInRegion(context)
+    .filter(([, cache]) => isPasswordTested(cache, context.region))
     .flatMap(([name, cache]) =>
-      regionsOf(cache, context)
-        .slice(spareIn(cache, context.region) === undefined ? 1 : 0)
+      regionsLocalFirst(cache, context)
+        .slice(getSpareId(cache, context.region) === undefined ? 1 : 0)
         .map((region) => ({ name, region })),
     );
-  const touched = others.map(({ name, region }) =>
+  const functionArns = others.map(({ name, region }) =>
     arn.function(names.touchCache(nameOrPattern(context, name)), region),
   );
   return grant({
     sid: 'TryLogins',
     actions: ['lambda:InvokeFunction'],
-    resources: [...new Set(touched)],
-    because: onePattern,
+    resources: [...new Set(functionArns)],
+    because: onePatternReason,
   });
 };
 
 /** Lists the clusters, in either Region, of every cache that this Region can restore. */
 const clustersToRestore = (context: RegionContext): readonly Cluster[] =>
-  cachesAt(context).flatMap(([, cache]) => (cache.restore[context.region] ? clustersOf(cache) : []));
+  cachesInRegion(context).flatMap(([, cache]) => (cache.restore[context.region] ? listCacheClusters(cache) : []));
 
 /** A replication group's engine version is available only from its nodes. */
-const describingNodes = (context: RegionContext): Pick<Statement, 'actions' | 'resources'> => {
-  const withNodes = clustersToRestore(context).filter((each) => kindAt(context.config, each) !== 'serverless');
+const describeNodePermissions = (context: RegionContext): Pick<Statement, 'actions' | 'resources'> => {
+  const withNodes = clustersToRestore(context).filter((each) => getClusterKind(context.config, each) !== 'serverless');
   const resources = [...new Set(withNodes.map(({ region }) => arns(context).cluster('*', region)))];
   return { actions: resources.length > 0 ? ['elasticache:DescribeCacheClusters'] : [], resources };
 };
 
 export const readNodes = (context: RegionContext): Grant =>
-  grant({ sid: 'ReadNodes', ...describingNodes(context), because: 'Node names are not known in advance.' });
+  grant({ sid: 'ReadNodes', ...describeNodePermissions(context), because: 'Node names are not known in advance.' });
 
 /** Read how the active cluster has changed since its backup. */
 export const readClustersInUse = (context: RegionContext): Grant => {
-  const parts = [describing(context, clustersToRestore(context), { isPattern: true }), describingNodes(context)];
+  const parts = [
+    describePermissions(context, clustersToRestore(context), { isPattern: true }),
+    describeNodePermissions(context),
+  ];
   return grant({
     sid: 'ReadClustersInUse',
     actions: [...new Set(parts.flatMap(({ actions }) => actions))],
     resources: [...new Set(parts.flatMap(({ resources }) => resources))],
-    because: onePattern,
+    because: onePatternReason,
   });
 };
 
 /** Read whether a cluster would block a restore and whether clients are using it. */
 export const checkAhead = (context: RegionContext): Grant =>
-  together(
+  combineGrants(
     grant({
       sid: 'ReadClusters',
-      ...describing(context, clustersAt(context), { isPattern: true }),
-      because: onePattern,
+      ...describePermissions(context, listRegionClusters(context), { isPattern: true }),
+      because: onePatternReason,
     }),
     readOwnEndpoints(context),
   );
@@ -188,12 +191,12 @@ export const checkAhead = (context: RegionContext): Grant =>
  * function.
  */
 export const checkRestored = (context: RegionContext): Grant =>
-  together(readOwnEndpoints(context), findWarmUps(context));
+  combineGrants(readOwnEndpoints(context), findWarmUps(context));
 
 const readOwnEndpoints = (context: RegionContext): Grant =>
   grant({
     sid: 'ReadCacheEndpoints',
     actions: ['ssm:GetParameters'],
     resources: [arns(context).parameter(names.endpointParameter('*'))],
-    because: onePattern,
+    because: onePatternReason,
   });

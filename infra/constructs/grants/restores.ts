@@ -1,9 +1,9 @@
-import { idsIn } from '../../../functions/contract/backup-clusters.ts';
+import { clusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { Restore } from '../../../functions/contract/backups.ts';
-import { arns, cachesAt, type RegionContext } from '../region-context.ts';
-import { type Grant, grant, together } from './grant.ts';
+import { arns, cachesInRegion, type RegionContext } from '../region-context.ts';
+import { combineGrants, type Grant, grant } from './grant.ts';
 import { isServerless } from './kinds.ts';
-import { connectNodes, testsAt } from './restore-tests.ts';
+import { connectNodes, listTestClusters } from './restore-tests.ts';
 
 /** The permissions that a restore needs to create its cluster. */
 
@@ -17,7 +17,7 @@ export const withTags = (action: string): string[] => [`elasticache:${action}`, 
  * ElastiCache uses a customer managed key with the caller's permissions. AWS requires both service names.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/at-rest-encryption.html
  */
-export const throughElastiCache = ({ region }: RegionContext) => ({
+export const kmsViaElastiCache = ({ region }: RegionContext) => ({
   sid: 'UseKeys',
   actions: ['kms:DescribeKey', 'kms:CreateGrant', 'kms:GenerateDataKey', 'kms:Decrypt'],
   conditions: {
@@ -28,30 +28,30 @@ export const throughElastiCache = ({ region }: RegionContext) => ({
 /** Allows creating the configured clusters and the test clusters, with their users and keys. */
 export const restoreClusters = (context: RegionContext): Grant => {
   const { region } = context;
-  const restored = cachesAt(context).flatMap(([, cache]) => {
+  const targets = cachesInRegion(context).flatMap(([, cache]) => {
     const settings = cache.restore[region];
-    return settings ? idsIn(cache, region).map((id) => ({ id, settings, cache })) : [];
+    return settings ? clusterIdsInRegion(cache, region).map((id) => ({ id, settings, cache })) : [];
   });
-  const groups = restored.filter(({ cache }) => !isServerless(cache));
-  const serverless = restored.filter(({ cache }) => isServerless(cache));
-  return together(
+  const groups = targets.filter(({ cache }) => !isServerless(cache));
+  const serverless = targets.filter(({ cache }) => isServerless(cache));
+  return combineGrants(
     ...(groups.length > 0 ? [restoreGroups(context, groups), connectNodes] : []),
     ...(serverless.length > 0 ? [restoreServerless(context, serverless), connectServerless(context)] : []),
-    grant({ ...throughElastiCache(context), resources: restored.flatMap(({ settings }) => settings.kmsKey ?? []) }),
+    grant({ ...kmsViaElastiCache(context), resources: targets.flatMap(({ settings }) => settings.kmsKey ?? []) }),
   );
 };
 
-type Restored = readonly { readonly id: string; readonly settings: Restore }[];
+type RestoreTargets = readonly { readonly id: string; readonly settings: Restore }[];
 
-const restoreGroups = (context: RegionContext, restored: Restored): Grant => {
+const restoreGroups = (context: RegionContext, targets: RestoreTargets): Grant => {
   const arn = arns(context);
   const withNodes = (id: string) => [arn.replicationGroup(id, context.region), arn.cluster(`${id}-*`)];
   return grant({
     sid: 'RestoreClusters',
     actions: withTags('CreateReplicationGroup'),
     resources: [
-      ...testsAt(context, (cache) => !isServerless(cache)).named.flatMap(withNodes),
-      ...restored.flatMap(({ id, settings }) => [
+      ...listTestClusters(context, (cache) => !isServerless(cache)).named.flatMap(withNodes),
+      ...targets.flatMap(({ id, settings }) => [
         ...withNodes(id),
         ...(settings.subnetGroup ? [arn.cacheSetting('subnetgroup', settings.subnetGroup)] : []),
         // If a request does not specify a parameter group, IAM checks the literal `parametergroup:*`.
@@ -68,11 +68,11 @@ const restoreGroups = (context: RegionContext, restored: Restored): Grant => {
  * checks for a request that specifies none of them, or that specifies a file in S3.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/IAM.ConditionKeys.html
  */
-const restoreServerless = (context: RegionContext, restored: Restored): Grant => {
+const restoreServerless = (context: RegionContext, targets: RestoreTargets): Grant => {
   const arn = arns(context);
-  const ids = [...testsAt(context, isServerless).named, ...restored.map(({ id }) => id)];
-  const users = new Set(restored.flatMap(({ settings }) => settings.userGroups ?? '*'));
-  return together(
+  const ids = [...listTestClusters(context, isServerless).named, ...targets.map(({ id }) => id)];
+  const users = new Set(targets.flatMap(({ settings }) => settings.userGroups ?? '*'));
+  return combineGrants(
     grant({
       sid: 'RestoreServerlessCaches',
       actions: withTags('CreateServerlessCache'),
@@ -103,7 +103,7 @@ const restoreServerless = (context: RegionContext, restored: Restored): Grant =>
 const connectServerless = (context: RegionContext): Grant => {
   const { anyInEc2 } = arns(context);
   const endpoints = { resources: [anyInEc2('vpc-endpoint')], because: 'Endpoint IDs are not known in advance.' };
-  return together(
+  return combineGrants(
     grant({
       sid: 'CreateEndpoints',
       actions: ['ec2:CreateVpcEndpoint'],
@@ -124,7 +124,9 @@ const connectServerless = (context: RegionContext): Grant => {
     }),
     grant({
       sid: 'ReadNetwork',
-      actions: ['SecurityGroups', 'Subnets', 'Tags', 'VpcEndpoints', 'Vpcs'].map((what) => `ec2:Describe${what}`),
+      actions: ['SecurityGroups', 'Subnets', 'Tags', 'VpcEndpoints', 'Vpcs'].map(
+        (resourceType) => `ec2:Describe${resourceType}`,
+      ),
       resources: ['*'],
       because: 'These actions have no resource-level permissions.',
     }),

@@ -4,7 +4,7 @@ import { variables } from '../../../functions/contract/settings.ts';
 import type { RegionContext } from '../region-context.ts';
 import { arns } from '../region-context.ts';
 import type { Topics } from '../topic.ts';
-import { type Grant, grant, together } from './grant.ts';
+import { combineGrants, type Grant, grant } from './grant.ts';
 
 /** Permissions for the workflow's executions. */
 export const executionGrants = (context: RegionContext) => {
@@ -16,7 +16,7 @@ export const executionGrants = (context: RegionContext) => {
     ),
     /** Start switchovers in these Regions and read their outcome. */
     startMoves: (...regions: readonly string[]): Grant =>
-      together(
+      combineGrants(
         grant({
           sid: 'StartMoves',
           actions: ['states:StartExecution'],
@@ -30,7 +30,7 @@ export const executionGrants = (context: RegionContext) => {
         }),
       ),
     /** Read a waiting run's task token from its history, and respond with it. */
-    answerRuns: together(
+    answerRuns: combineGrants(
       grant({
         sid: 'ReadRequests',
         actions: ['states:GetExecutionHistory'],
@@ -54,7 +54,7 @@ export const executionGrants = (context: RegionContext) => {
 };
 
 /** Permissions to send notifications through SNS and EventBridge. */
-export const noticeGrants = (context: RegionContext, { plain, pager, chat }: Topics) => {
+export const notificationGrants = (context: RegionContext, { plain, pager, chat }: Topics) => {
   const topics = [plain, pager ?? [], chat ?? []].flat();
   const resources = topics.map(({ topicArn }) => topicArn);
   const environment = {
@@ -64,7 +64,10 @@ export const noticeGrants = (context: RegionContext, { plain, pager, chat }: Top
   };
   const publish = grant({ sid: 'PagePeople', actions: ['sns:Publish'], resources });
   return {
-    pagePeople: { ...together(publish, useKeys(topics.flatMap(({ masterKey }) => masterKey ?? []))), environment },
+    publishPages: {
+      ...combineGrants(publish, useKeys(topics.flatMap(({ masterKey }) => masterKey ?? []))),
+      environment,
+    },
     /** Read the number of subscribers that receive the pages. */
     readSubscriptions: grant({ sid: 'ReadSubscriptions', actions: ['sns:GetTopicAttributes'], resources }, environment),
     emitEvents: grant({ sid: 'TellMachines', actions: ['events:PutEvents'], resources: [arns(context).defaultBus] }),

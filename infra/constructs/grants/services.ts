@@ -1,19 +1,21 @@
-import { namesIn } from '../../../functions/contract/deployment.ts';
-import { regionsWithServices, servicesOf } from '../../../functions/contract/ecs-services.ts';
-import { awayOf } from '../../../functions/contract/game-day-setup.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { listEcsServices, regionsWithServices } from '../../../functions/contract/ecs-services.ts';
+import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { protectedCaches, servicesIn } from '../../../functions/contract/protected-caches.ts';
+import { listServicesInRegion, protectedCaches } from '../../../functions/contract/protected-caches.ts';
 import { arns, type RegionContext } from '../region-context.ts';
-import { grant, together } from './grant.ts';
+import { combineGrants, grant } from './grant.ts';
 
 /** Permissions for this Region's ECS services, for the parameters that `Restart` reads, and for querying `Restart`. */
 export const serviceGrants = (context: RegionContext) => {
   const { config, region } = context;
   const arn = arns(context);
-  const caches = protectedCaches(config).filter(([, cache]) => servicesOf(cache, region).length > 0);
+  const caches = protectedCaches(config).filter(([, cache]) => listEcsServices(cache, region).length > 0);
   const others = new Set(caches.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)));
   others.delete(region);
-  const rehearsed = Object.values(config.datastores).filter((datastore) => awayOf(datastore) === region);
+  const gameDayDatastores = Object.values(config.datastores).filter(
+    (datastore) => getGameDayTarget(datastore) === region,
+  );
 
   return {
     readHosts: grant({
@@ -28,11 +30,11 @@ export const serviceGrants = (context: RegionContext) => {
     /**
      * IAM has no condition key for a forced deployment, so `UpdateService` also allows other changes to these services.
      */
-    restartServices: together(
+    restartServices: combineGrants(
       grant({
         sid: 'RestartServices',
         actions: ['ecs:UpdateService', 'ecs:DescribeServices', 'ecs:ListServiceDeployments'],
-        resources: servicesIn(config, region).map(arn.ecsService),
+        resources: listServicesInRegion(config, region).map(arn.ecsService),
       }),
       grant({
         sid: 'ReadTaskDefinitions',
@@ -46,8 +48,8 @@ export const serviceGrants = (context: RegionContext) => {
     askRestarts: grant({
       sid: 'AskRestarts',
       actions: ['lambda:InvokeFunction'],
-      resources: [...new Set(rehearsed.flatMap(regionsWithServices))].map((each) =>
-        arn.function(namesIn(config).restart, each),
+      resources: [...new Set(gameDayDatastores.flatMap(regionsWithServices))].map((each) =>
+        arn.function(deploymentNames(config).restart, each),
       ),
     }),
   };

@@ -1,24 +1,24 @@
 import { Effect } from 'aws-cdk-lib/aws-iam';
-import { idsIn, sourcesIn } from '../../../functions/contract/backup-clusters.ts';
-import { namesIn } from '../../../functions/contract/deployment.ts';
-import { arns, cachesAt, type RegionContext } from '../region-context.ts';
-import { type Grant, grant, together } from './grant.ts';
+import { clusterIdsInRegion, listBackupSources } from '../../../functions/contract/backup-clusters.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { arns, cachesInRegion, type RegionContext } from '../region-context.ts';
+import { combineGrants, type Grant, grant } from './grant.ts';
 import { isServerless } from './kinds.ts';
 import { listsOwnNames } from './own-names.ts';
-import { throughElastiCache, withTags } from './restores.ts';
+import { kmsViaElastiCache, withTags } from './restores.ts';
 
-export const namedByTime = 'Backup names include a timestamp, so they are not known in advance.';
+export const backupNameReason = 'Backup names include a timestamp, so they are not known in advance.';
 
 /** The permissions for ElastiCache snapshots. Serverless caches have separate actions and ARNs. */
 export const snapshotGrants = (context: RegionContext) => {
-  const [ofNodes, serverless] = [snapshotsOfNodes(context), serverlessSnapshots(context)];
+  const [nodeBased, serverless] = [nodeBasedSnapshots(context), serverlessSnapshots(context)];
   return {
-    readSnapshots: together(ofNodes.read, serverless.read),
-    takeSnapshots: together(ofNodes.take, serverless.take),
-    removeSnapshots: together(ofNodes.remove, serverless.remove),
-    exportSnapshots: together(ofNodes.export, serverless.export, writeExports(context)),
+    readSnapshots: combineGrants(nodeBased.read, serverless.read),
+    takeSnapshots: combineGrants(nodeBased.take, serverless.take),
+    removeSnapshots: combineGrants(nodeBased.remove, serverless.remove),
+    exportSnapshots: combineGrants(nodeBased.export, serverless.export, writeExports(context)),
     useKeysOfClusters: grant({
-      ...throughElastiCache(context),
+      ...kmsViaElastiCache(context),
       resources: [arns(context).anyKey],
       because:
         'The configuration does not specify the key of an existing cluster. Only ElastiCache can use it this way.',
@@ -30,35 +30,35 @@ export const snapshotGrants = (context: RegionContext) => {
  * A backup name ends in twelve digits. `catalog-*` would also match the backups of another deployment's
  * `catalog-staging`.
  */
-const backupsOf = (context: RegionContext, name: string): string =>
+const backupNamePattern = (context: RegionContext, name: string): string =>
   `${name}-${listsOwnNames(context) ? '?'.repeat(12) : '*'}`;
 
-type OnSnapshots = Readonly<Record<'read' | 'take' | 'remove' | 'export', Grant>>;
+type SnapshotGrants = Readonly<Record<'read' | 'take' | 'remove' | 'export', Grant>>;
 
-const snapshotsOfNodes = (context: RegionContext): OnSnapshots => {
+const nodeBasedSnapshots = (context: RegionContext): SnapshotGrants => {
   const { config, region } = context;
   const arn = arns(context);
-  const caches = cachesAt(context).filter(([, cache]) => !isServerless(cache));
+  const caches = cachesInRegion(context).filter(([, cache]) => !isServerless(cache));
   const ids = [
-    ...caches.flatMap(([, cache]) => idsIn(cache, region)),
-    ...caches.flatMap(([, cache]) => sourcesIn(config, cache, region)),
+    ...caches.flatMap(([, cache]) => clusterIdsInRegion(cache, region)),
+    ...caches.flatMap(([, cache]) => listBackupSources(config, cache, region)),
   ];
   const groups = [...new Set(ids)].map((id) => arn.replicationGroup(id, region));
-  const resources = caches.map(([name]) => arn.snapshot(backupsOf(context, name)));
-  const own = { resources, because: namedByTime };
+  const resources = caches.map(([name]) => arn.snapshot(backupNamePattern(context, name)));
+  const scope = { resources, because: backupNameReason };
   return {
-    read: grant({ sid: 'ReadSnapshots', actions: ['elasticache:DescribeSnapshots'], ...own }),
-    take: together(
+    read: grant({ sid: 'ReadSnapshots', actions: ['elasticache:DescribeSnapshots'], ...scope }),
+    take: combineGrants(
       grant({
         sid: 'TakeSnapshots',
         actions: withTags('CreateSnapshot'),
-        ...own,
+        ...scope,
         resources: [...resources, ...groups],
       }),
       ...(caches.length > 0 ? [useAnyNode(context)] : []),
     ),
-    remove: grant({ sid: 'RemoveSnapshots', actions: ['elasticache:DeleteSnapshot'], ...own }),
-    export: grant({ sid: 'ExportSnapshots', actions: withTags('CopySnapshot'), ...own }),
+    remove: grant({ sid: 'RemoveSnapshots', actions: ['elasticache:DeleteSnapshot'], ...scope }),
+    export: grant({ sid: 'ExportSnapshots', actions: withTags('CopySnapshot'), ...scope }),
   };
 };
 
@@ -72,7 +72,7 @@ const useAnyNode = (context: RegionContext): Grant => {
     resources: [arns(context).cluster('*')],
     because: 'A node that predates its replication group can have any name.',
   };
-  return together(
+  return combineGrants(
     grant({ sid: 'ReadAnyNode', actions: ['elasticache:CreateSnapshot'], ...nodes }),
     grant({
       sid: 'NameNoTags',
@@ -83,28 +83,38 @@ const useAnyNode = (context: RegionContext): Grant => {
   );
 };
 
-const serverlessSnapshots = (context: RegionContext): OnSnapshots => {
+const serverlessSnapshots = (context: RegionContext): SnapshotGrants => {
   const { region } = context;
   const arn = arns(context);
-  const caches = cachesAt(context).filter(([, cache]) => isServerless(cache));
-  const sources = caches.flatMap(([, cache]) => idsIn(cache, region)).map((id) => arn.serverlessCache(id, region));
-  const resources = caches.map(([name]) => arn.serverlessSnapshot(backupsOf(context, name)));
-  const own = { resources, because: namedByTime };
+  const caches = cachesInRegion(context).filter(([, cache]) => isServerless(cache));
+  const sources = caches
+    .flatMap(([, cache]) => clusterIdsInRegion(cache, region))
+    .map((id) => arn.serverlessCache(id, region));
+  const resources = caches.map(([name]) => arn.serverlessSnapshot(backupNamePattern(context, name)));
+  const scope = { resources, because: backupNameReason };
   return {
     read: grant({
       sid: 'ReadServerlessSnapshots',
       actions: ['elasticache:DescribeServerlessCacheSnapshots'],
       resources: caches.length > 0 ? [...resources, arn.serverlessCache('*', region)] : [],
-      because: `${namedByTime} The request does not specify a cache, so IAM may check the literal serverlesscache:*.`,
+      because: `${backupNameReason} The request does not specify a cache, so IAM may check the literal serverlesscache:*.`,
     }),
     take: grant({
       sid: 'TakeServerlessSnapshots',
       actions: withTags('CreateServerlessCacheSnapshot'),
-      ...own,
+      ...scope,
       resources: [...resources, ...sources],
     }),
-    remove: grant({ sid: 'RemoveServerlessSnapshots', actions: ['elasticache:DeleteServerlessCacheSnapshot'], ...own }),
-    export: grant({ sid: 'ExportServerlessSnapshots', actions: ['elasticache:ExportServerlessCacheSnapshot'], ...own }),
+    remove: grant({
+      sid: 'RemoveServerlessSnapshots',
+      actions: ['elasticache:DeleteServerlessCacheSnapshot'],
+      ...scope,
+    }),
+    export: grant({
+      sid: 'ExportServerlessSnapshots',
+      actions: ['elasticache:ExportServerlessCacheSnapshot'],
+      ...scope,
+    }),
   };
 };
 
@@ -113,25 +123,25 @@ const serverlessSnapshots = (context: RegionContext): OnSnapshots => {
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
 const writeExports = (context: RegionContext): Grant => {
-  const own = arns(context).bucket(namesIn(context.config).backupBucket(context.region));
-  return together(
+  const scope = arns(context).bucket(deploymentNames(context.config).backupBucket(context.region));
+  return combineGrants(
     grant({
       sid: 'FindBucket',
       actions: ['s3:GetBucketLocation', 's3:GetBucketAcl', 's3:ListBucket'],
-      resources: [own],
+      resources: [scope],
     }),
     grant({
       sid: 'WriteFiles',
       actions: ['s3:PutObject', 's3:GetObject', 's3:DeleteObject'],
-      because: namedByTime,
-      resources: [`${own}/*`],
+      because: backupNameReason,
+      resources: [`${scope}/*`],
     }),
     // In a shared role, this would also block the steps that write and delete manifests.
     grant({
       sid: 'SpareManifests',
       effect: Effect.DENY,
       actions: ['s3:PutObject', 's3:DeleteObject'],
-      resources: context.config.compact ? [] : [`${own}/*.json`],
+      resources: context.config.compact ? [] : [`${scope}/*.json`],
     }),
     grant({
       sid: 'ListBuckets',

@@ -1,10 +1,10 @@
 import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { WireRequest } from '../protocols/wire.ts';
 import type { Place } from '../service.ts';
-import type { Front, Listening } from './options.ts';
+import type { Front, FrontServer } from './options.ts';
 
 /** Lambda accepts the largest requests of any simulated service: 6 MB. */
-const LARGEST_BODY = 8 * 1024 * 1024;
+const MAX_BODY_BYTES = 8 * 1024 * 1024;
 
 /**
  * Serves the front end over HTTP. The `x-sandbox-from` header specifies the simulated location that a request comes
@@ -14,7 +14,7 @@ const LARGEST_BODY = 8 * 1024 * 1024;
 export const listen = async (
   { handle }: Pick<Front, 'handle'>,
   { host, port, documents, places, now }: Parameters<Front['listen']>[0] & Pick<Exchange, 'places' | 'now'>,
-): Promise<Listening> => {
+): Promise<FrontServer> => {
   const server = createServer((incoming, outgoing) => {
     const document = documents?.get(incoming.url ?? '');
     if (document) outgoing.setHeader('content-type', 'application/json').end(JSON.stringify(document));
@@ -45,16 +45,16 @@ interface Exchange {
 
 /** Rejects if the front end rejects, in which case the caller drops the connection. */
 const serve = async (handle: Front['handle'], { incoming, outgoing, places, now }: Exchange): Promise<void> => {
-  const gone = new AbortController();
-  outgoing.once('close', () => gone.abort());
+  const disconnect = new AbortController();
+  outgoing.once('close', () => disconnect.abort());
   const request = await receive(incoming);
   if (!request) {
     outgoing.writeHead(413, { connection: 'close' }).end();
     return;
   }
-  const named = request.headers['x-sandbox-from'];
-  const from = named !== undefined && places.includes(named) ? named : 'outside';
-  const response = await handle(request, from, { signal: gone.signal });
+  const requestedOrigin = request.headers['x-sandbox-from'];
+  const from = requestedOrigin !== undefined && places.includes(requestedOrigin) ? requestedOrigin : 'outside';
+  const response = await handle(request, from, { signal: disconnect.signal });
   const isHead = request.method === 'HEAD';
   outgoing.writeHead(response.status, {
     date: new Date(now()).toUTCString(),
@@ -70,7 +70,7 @@ const receive = async (incoming: IncomingMessage): Promise<WireRequest | undefin
   let size = 0;
   for await (const chunk of incoming) {
     size += chunk.length;
-    if (size > LARGEST_BODY) return undefined;
+    if (size > MAX_BODY_BYTES) return undefined;
     chunks.push(chunk);
   }
   const { method = 'GET', url = '/' } = incoming;

@@ -29,14 +29,14 @@ export interface FrontOptions {
 }
 
 /** A running HTTP server for the front end. */
-export interface Listening {
+export interface FrontServer {
   readonly url: string;
   /** Stops listening and drops every connection, including those that are waiting for a response. */
   close(): Promise<void>;
 }
 
 /** An SDK call before serialisation. */
-export interface AskedCall {
+export interface DirectCall {
   readonly service: string;
   readonly operation: string;
   readonly region: string;
@@ -46,7 +46,7 @@ export interface AskedCall {
 }
 
 /** The service's output or, for any other outcome, a function that builds the response to the serialised request. */
-export type ServiceAnswer =
+export type DirectCallResult =
   | { readonly output: unknown }
   | { readonly say: (request: WireRequest) => Promise<WireResponse> };
 
@@ -59,10 +59,10 @@ export interface Front {
    */
   handle(request: WireRequest, from: Place, options?: { signal?: AbortSignal }): Promise<WireResponse>;
   /** Like `handle`, but skips serialisation. Authorisation, faults, effects and history are the same. */
-  ask(call: AskedCall, from: Place, options?: { signal?: AbortSignal }): Promise<ServiceAnswer>;
+  ask(call: DirectCall, from: Place, options?: { signal?: AbortSignal }): Promise<DirectCallResult>;
   /** Whether a connection to the endpoint that the request is signed for would currently succeed. */
   connects(request: WireRequest, from: Place): boolean;
-  reachable(call: Pick<AskedCall, 'service' | 'region'>, from: Place): boolean;
+  reachable(call: Pick<DirectCall, 'service' | 'region'>, from: Place): boolean;
   /** `documents` are served as JSON at their paths, regardless of outages and partitions. */
-  listen(address: { host: string; port: number; documents?: ReadonlyMap<string, unknown> }): Promise<Listening>;
+  listen(address: { host: string; port: number; documents?: ReadonlyMap<string, unknown> }): Promise<FrontServer>;
 }

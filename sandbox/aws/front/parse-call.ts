@@ -1,7 +1,13 @@
 import { gunzipSync } from 'node:zlib';
-import { type Codec, codecFor, protocolOf } from '../protocols/codec.ts';
+import { type Codec, codecFor, detectProtocol } from '../protocols/codec.ts';
+import {
+  findSchemaViolations,
+  internalFailureError,
+  malformedInputError,
+  missingMembersError,
+  unknownOperation,
+} from '../protocols/common-errors.ts';
 import { models, type ProtocolName, type ServiceModel } from '../protocols/models.ts';
-import { failed, incomplete, inspect, malformed, unknownOperation } from '../protocols/refusals.ts';
 import type { OperationModel } from '../protocols/schema.ts';
 import type { WireRequest, WireResponse } from '../protocols/wire.ts';
 import type { AwsError, Service } from '../service.ts';
@@ -28,50 +34,51 @@ const codecs = new Map<string, Codec>();
 
 export const endpointFor = (service: Service, request: WireRequest): ServiceEndpoint => {
   const model = models[service.id];
-  const protocol = protocolOf(model, request);
+  const protocol = detectProtocol(model, request);
   const key = `${service.id} ${protocol}`;
   const codec = codecs.get(key) ?? codecFor(model, protocol);
   codecs.set(key, codec);
   return { service, model, protocol, codec };
 };
 
-const LARGEST_INFLATED = 16 * 1024 * 1024;
+const MAX_DECOMPRESSED_BYTES = 16 * 1024 * 1024;
 /**
  * PutMetricData may arrive compressed. Decompression is synchronous, because asynchronous work would take real time
  * that the simulation's clock does not control.
  */
-const inflated = (request: WireRequest): WireRequest =>
+const decompress = (request: WireRequest): WireRequest =>
   request.headers['content-encoding'] === 'gzip'
-    ? { ...request, body: Uint8Array.from(gunzipSync(request.body, { maxOutputLength: LARGEST_INFLATED })) }
+    ? { ...request, body: Uint8Array.from(gunzipSync(request.body, { maxOutputLength: MAX_DECOMPRESSED_BYTES })) }
     : request;
 
 /** Decodes a request. Never throws: a request that cannot be decoded results in the service's own error. */
 export const parseCall = async (endpoint: ServiceEndpoint, compressed: WireRequest): Promise<ParsedCall> => {
   const { service, model, protocol, codec } = endpoint;
-  const nothing = { name: '?', operation: undefined, input: undefined };
-  const request = attempt(() => inflated(compressed));
-  if (request instanceof Error) return { ...nothing, refusal: malformed(model, protocol, request.message) };
+  const unparsed = { name: '?', operation: undefined, input: undefined };
+  const request = attempt(() => decompress(compressed));
+  if (request instanceof Error) return { ...unparsed, refusal: malformedInputError(model, protocol, request.message) };
   const name = attempt(() => codec.operation(request));
-  if (name instanceof Error) return { ...nothing, refusal: malformed(model, protocol, name.message) };
+  if (name instanceof Error) return { ...unparsed, refusal: malformedInputError(model, protocol, name.message) };
   const operation = name === undefined ? undefined : model.operations.get(name);
   if (!operation || !Object.hasOwn(service.operations, operation.name))
-    return { ...nothing, name: name ?? '?', refusal: unknownOperation(model, protocol, name) };
-  const known = { name: operation.name, operation };
+    return { ...unparsed, name: name ?? '?', refusal: unknownOperation(model, protocol, name) };
+  const identified = { name: operation.name, operation };
   const input = await codec.input(request, operation).catch(asError);
-  if (input instanceof Error) return { ...known, input: undefined, refusal: malformed(model, protocol, input.message) };
-  return { ...known, input, refusal: flaw(endpoint, operation, input) };
+  if (input instanceof Error)
+    return { ...identified, input: undefined, refusal: malformedInputError(model, protocol, input.message) };
+  return { ...identified, input, refusal: validateInput(endpoint, operation, input) };
 };
 
-const flaw = (
+const validateInput = (
   { model, protocol }: ServiceEndpoint,
   operation: OperationModel,
   input: unknown,
 ): AwsError | undefined => {
   // DynamoDB validates its input itself.
   if (model.raw) return undefined;
-  const { missing, mistyped } = inspect(operation.input, input);
-  if (mistyped.length > 0) return malformed(model, protocol, `Unexpected type of value at '${mistyped[0]}'`);
-  return missing.length > 0 ? incomplete(model.id, missing) : undefined;
+  const { missing, mistyped } = findSchemaViolations(operation.input, input);
+  if (mistyped.length > 0) return malformedInputError(model, protocol, `Unexpected type of value at '${mistyped[0]}'`);
+  return missing.length > 0 ? missingMembersError(model.id, missing) : undefined;
 };
 
 const asError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)));
@@ -103,13 +110,13 @@ export const respond = (
     return { response: codec.answer(operation, outcome.output, requestId), code: 'OK' };
   } catch (cause) {
     // The service's output does not match its schema.
-    const error = failed(model.id);
+    const error = internalFailureError(model.id);
     return { response: codec.refuse(error, requestId), code: error.code, cause };
   }
 };
 
 /** Simulates a response that never arrives. The promise only rejects when the caller aborts. */
-export const silence = (signal: AbortSignal | undefined): Promise<never> =>
+export const neverRespond = (signal: AbortSignal | undefined): Promise<never> =>
   new Promise((_, reject) => {
     if (!signal) return;
     const giveUp = (): void => reject(signal.reason);
@@ -125,16 +132,16 @@ export const connectionReset = (): Error => Object.assign(new Error('socket hang
  * stale.
  */
 const mayLag = /^(elasticache|ssm|route53|monitoring|states|lambda):(Describe|Get|List)/;
-const KEPT = 60;
+const MAX_STORED_RESPONSES = 60;
 
-interface Remembered<T> {
+interface StoredResponse<T> {
   readonly at: number;
   readonly response: T;
 }
 
 /** Stores earlier responses to each request, so that a later read can return stale data. */
-export class StaleAnswers<T> {
-  readonly #responses = new Map<string, Remembered<T>[]>();
+export class StaleResponseCache<T> {
+  readonly #responses = new Map<string, StoredResponse<T>[]>();
 
   /**
    * Stores a response and returns the response to send. With `staleMs`, this is the latest stored response that is at
@@ -151,7 +158,7 @@ export class StaleAnswers<T> {
     const stale =
       staleMs === undefined ? undefined : (before.findLast(({ at }) => at <= context.sentAt - staleMs) ?? before[0]);
     if (before.at(-1)?.at !== context.sentAt) before.push({ at: context.sentAt, response });
-    if (before.length > KEPT) before.shift();
+    if (before.length > MAX_STORED_RESPONSES) before.shift();
     return stale?.response ?? response;
   }
 }

@@ -1,7 +1,7 @@
 import { sleep } from '../../clock.ts';
 import type { Fault } from '../../faults.ts';
-import { judge } from '../../iam/actions.ts';
-import { denied, failed, throttled } from '../protocols/refusals.ts';
+import { authorizeCall } from '../../iam/actions.ts';
+import { accessDeniedError, internalFailureError, throttlingError } from '../protocols/common-errors.ts';
 import { AwsError, type Call, type Principal } from '../service.ts';
 import type { FrontOptions } from './options.ts';
 import type { ParsedCall, ServiceEndpoint } from './parse-call.ts';
@@ -31,16 +31,17 @@ export const perform = async (options: FrontOptions, { endpoint, parsed, context
   if (parsed.refusal) return { kind: 'refusal', error: parsed.refusal };
   const fault = options.faults?.plan(context);
   if (fault?.kind === 'crash-before') options.crash?.(context, 'now');
-  const before = faultBefore(fault, context);
+  const before = injectFaultBefore(fault, context);
   if (before) return before;
-  const { verdict, allows } = judge(
+  const { verdict, allows } = authorizeCall(
     options.authorize,
     { ...context, stateMachineOf: options.stateMachineOf },
     parsed.input,
   );
-  if (!verdict.allowed) return { kind: 'refusal', error: denied(context.service, sentence(context, verdict)) };
+  if (!verdict.allowed)
+    return { kind: 'refusal', error: accessDeniedError(context.service, formatAccessDenied(context, verdict)) };
   const outcome = await run(endpoint, parsed, { ...context, allows });
-  return faultAfter(options, { fault, context, outcome });
+  return injectFaultAfter(options, { fault, context, outcome });
 };
 
 const run = async (endpoint: Request['endpoint'], { name, input }: ParsedCall, call: Call): Promise<Outcome> => {
@@ -48,18 +49,18 @@ const run = async (endpoint: Request['endpoint'], { name, input }: ParsedCall, c
     return { kind: 'answer', output: await endpoint.service.operations[name]?.(input, call) };
   } catch (thrown) {
     if (thrown instanceof AwsError) return { kind: 'refusal', error: thrown };
-    return { kind: 'refusal', error: failed(call.service), cause: thrown };
+    return { kind: 'refusal', error: internalFailureError(call.service), cause: thrown };
   }
 };
 
-const faultBefore = (fault: Fault | undefined, context: CallContext): Outcome | undefined => {
+const injectFaultBefore = (fault: Fault | undefined, context: CallContext): Outcome | undefined => {
   switch (fault?.kind) {
     case 'throttle':
-      return { kind: 'refusal', error: throttled(context.service) };
+      return { kind: 'refusal', error: throttlingError(context.service) };
     case 'deny':
-      return { kind: 'refusal', error: denied(context.service, injectedDenial(context)) };
+      return { kind: 'refusal', error: accessDeniedError(context.service, injectedDenial(context)) };
     case '500-before':
-      return { kind: 'refusal', error: failed(context.service) };
+      return { kind: 'refusal', error: internalFailureError(context.service) };
     case 'timeout-before':
     case 'crash-before':
       return { kind: 'silence' };
@@ -68,13 +69,13 @@ const faultBefore = (fault: Fault | undefined, context: CallContext): Outcome | 
   }
 };
 
-const faultAfter = async (
+const injectFaultAfter = async (
   { clock, crash }: FrontOptions,
   { fault, context, outcome }: { fault: Fault | undefined; context: CallContext; outcome: Outcome },
 ): Promise<Outcome> => {
   switch (fault?.kind) {
     case '500-after':
-      return { kind: 'refusal', error: failed(context.service) };
+      return { kind: 'refusal', error: internalFailureError(context.service) };
     case 'timeout-after':
       return { kind: 'silence' };
     case 'reset':
@@ -98,11 +99,14 @@ const faultAfter = async (
 };
 
 /** https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot_access-denied.html */
-const sentence = (context: CallContext, refusal: { action: string; resource: string; reason: string }): string =>
-  `User: ${userArn(context.principal, context.account)} is not authorized to perform: ${refusal.action} on resource: ${refusal.resource} ${refusal.reason}`;
+const formatAccessDenied = (
+  context: CallContext,
+  denial: { action: string; resource: string; reason: string },
+): string =>
+  `User: ${userArn(context.principal, context.account)} is not authorized to perform: ${denial.action} on resource: ${denial.resource} ${denial.reason}`;
 
 const injectedDenial = (context: CallContext): string =>
-  sentence(context, {
+  formatAccessDenied(context, {
     action: `${context.service}:${context.operation}`,
     resource: '*',
     reason: 'with an explicit deny in a service control policy',

@@ -16,7 +16,7 @@ export interface Scope {
  * Parses the credential scope of a SigV4 request from its Authorization header or query string. The signature is not
  * verified: the sandbox listens on loopback and has no secret keys to verify it with.
  */
-export const scopeOf = ({ headers, path }: WireRequest): Scope | undefined => {
+export const parseCredentialScope = ({ headers, path }: WireRequest): Scope | undefined => {
   const inHeader = /Credential=([^,\s]+)/.exec(headers.authorization ?? '')?.[1];
   const credential = inHeader ?? splitPath(path).query.get('X-Amz-Credential') ?? '';
   const [accessKeyId, , region, service, end] = credential.split('/');
@@ -28,24 +28,27 @@ export const scopeOf = ({ headers, path }: WireRequest): Scope | undefined => {
  * Matches the trace id that the SDK sends from inside a function: `Root=1-<8 hex digits>-<24 hex digits>`. The sandbox
  * derives the trace id from the invocation's request id.
  */
-const traced = /Root=1-([0-9a-f]{8})-([0-9a-f]{24})/i;
+const traceIdPattern = /Root=1-([0-9a-f]{8})-([0-9a-f]{24})/i;
 
 /** Extracts the request id of the calling function invocation from the trace id. */
-export const invocationOf = ({ headers }: Pick<WireRequest, 'headers'>): string | undefined => {
-  const [, head = '', rest = ''] = traced.exec(headers['x-amzn-trace-id'] ?? '') ?? [];
+export const getInvocationId = ({ headers }: Pick<WireRequest, 'headers'>): string | undefined => {
+  const [, head = '', rest = ''] = traceIdPattern.exec(headers['x-amzn-trace-id'] ?? '') ?? [];
   const digits = `${head}${rest}`.toLowerCase();
   const parts = [digits.slice(0, 8), digits.slice(8, 12), digits.slice(12, 16), digits.slice(16, 20), digits.slice(20)];
   return digits === '' ? undefined : parts.join('-');
 };
 
-interface Unaddressed {
+interface UnknownServiceContext {
   readonly address: Scope | undefined;
   readonly services: readonly string[];
   readonly requestId: string;
 }
 
 /** Builds the response to a request that specifies no service, or one that the sandbox does not simulate. */
-export const unaddressed = (request: WireRequest, { address, services, requestId }: Unaddressed): WireResponse => {
+export const unknownServiceResponse = (
+  request: WireRequest,
+  { address, services, requestId }: UnknownServiceContext,
+): WireResponse => {
   const code = address ? 'UnknownService' : 'MissingAuthenticationToken';
   const message = address
     ? `The sandbox does not simulate ${address.service}; it supports ${[...services].sort().join(', ')}.`
@@ -73,14 +76,14 @@ export const describeCall = (
   { input, outcome, cause, delivered }: { input: unknown; outcome: string; cause?: unknown; delivered?: Outcome },
 ): Omit<Entry, 'at'> => ({
   kind: 'call',
-  ...placed(context),
+  ...identifyCall(context),
   detail: {
-    ...callerOf(context),
+    ...describeCaller(context),
     outcome,
     requestId: context.requestId,
     sentAt: context.sentAt,
-    input: briefInput(context.service, input),
-    ...(context.operation === 'DescribeGlobalReplicationGroups' && primariesShown(delivered)),
+    input: summariseInput(context.service, input),
+    ...(context.operation === 'DescribeGlobalReplicationGroups' && getReportedPrimaries(delivered)),
     ...(cause === undefined ? {} : { cause: cause instanceof Error ? (cause.stack ?? cause.message) : String(cause) }),
   },
 });
@@ -89,7 +92,9 @@ export const describeCall = (
  * Returns the Regions that a response reports as PRIMARY, for the N6 checker. Undefined if a fault alters the response
  * in transit.
  */
-const primariesShown = (delivered: Outcome | undefined): { readonly primaries: readonly unknown[] } | undefined => {
+const getReportedPrimaries = (
+  delivered: Outcome | undefined,
+): { readonly primaries: readonly unknown[] } | undefined => {
   if (delivered?.kind !== 'answer' || delivered.truncated || delivered.staleMs) return undefined;
   const [group] = (delivered.output as DescribeGlobalReplicationGroupsResult).GlobalReplicationGroups ?? [];
   const members = group?.Members?.filter(({ Role }) => Role === 'PRIMARY');
@@ -97,29 +102,29 @@ const primariesShown = (delivered: Outcome | undefined): { readonly primaries: r
 };
 
 /** Builds the history entry for a caller that stopped waiting for a response. */
-export const describeGivingUp = (context: CallContext, now: number): Omit<Entry, 'at'> => ({
+export const describeAbandonedCall = (context: CallContext, now: number): Omit<Entry, 'at'> => ({
   kind: 'given-up',
-  ...placed(context),
+  ...identifyCall(context),
   detail: {
-    ...callerOf(context),
+    ...describeCaller(context),
     requestId: context.requestId,
     sentAt: context.sentAt,
     waitedMs: now - context.sentAt,
   },
 });
 
-const placed = ({ region, service, operation }: CallContext) => ({ region, name: `${service}:${operation}` });
+const identifyCall = ({ region, service, operation }: CallContext) => ({ region, name: `${service}:${operation}` });
 
-const callerOf = ({ from, principal, invocation }: CallContext) => ({
+const describeCaller = ({ from, principal, invocation }: CallContext) => ({
   from,
   principal: principal.kind === 'role' ? principal.roleArn : 'administrator',
   ...(principal.kind === 'role' && principal.session !== undefined && { function: principal.session }),
   ...(invocation !== undefined && { invocation }),
 });
 
-const LONGEST_TEXT = 500;
-const MOST_ITEMS = 20;
-const DEEPEST = 6;
+const MAX_TEXT_LENGTH = 500;
+const MAX_ITEMS = 20;
+const MAX_DEPTH = 6;
 
 /**
  * Input members that contain secrets. Lambda payloads are included because `TouchCache` receives the cache's secret.
@@ -132,32 +137,32 @@ const secretMembers: Partial<Record<ServiceId, (input: Readonly<Record<string, u
 };
 
 /** Shortens an input and redacts its secrets for the history. */
-const briefInput = (service: ServiceId, input: unknown): unknown => {
-  if (typeof input !== 'object' || input === null || Array.isArray(input)) return brief(input, 0);
+const summariseInput = (service: ServiceId, input: unknown): unknown => {
+  if (typeof input !== 'object' || input === null || Array.isArray(input)) return truncate(input, 0);
   const secrets = secretMembers[service]?.({ ...input });
-  return withMembers(input, (value, name) => (secrets?.includes(name) ? '<redacted>' : brief(value, 1)));
+  return mapValues(input, (value, name) => (secrets?.includes(name) ? '<redacted>' : truncate(value, 1)));
 };
 
 /**
  * Copies an object and maps its values. This runs on every call, and a spread is three times as fast as
  * `Object.fromEntries`.
  */
-const withMembers = (value: object, told: (value: unknown, name: string) => unknown): object => {
+const mapValues = (value: object, transform: (value: unknown, name: string) => unknown): object => {
   const copy: Record<string, unknown> = { ...value };
-  for (const name of Object.keys(copy)) copy[name] = told(copy[name], name);
+  for (const name of Object.keys(copy)) copy[name] = transform(copy[name], name);
   return copy;
 };
 
-const brief = (value: unknown, depth: number): unknown => {
-  if (typeof value === 'string') return value.length > LONGEST_TEXT ? `${value.slice(0, LONGEST_TEXT)}…` : value;
+const truncate = (value: unknown, depth: number): unknown => {
+  if (typeof value === 'string') return value.length > MAX_TEXT_LENGTH ? `${value.slice(0, MAX_TEXT_LENGTH)}…` : value;
   if (value instanceof Date) return Number.isNaN(value.getTime()) ? 'Invalid Date' : value.toISOString();
   if (value instanceof Uint8Array) return `<${value.byteLength} bytes>`;
   if (typeof value === 'bigint') return String(value);
   if (typeof value !== 'object' || value === null) return value;
-  if (depth > DEEPEST) return '…';
+  if (depth > MAX_DEPTH) return '…';
   if (Array.isArray(value)) {
-    const items = value.slice(0, MOST_ITEMS).map((item) => brief(item, depth + 1));
-    return value.length > MOST_ITEMS ? [...items, `… ${value.length - MOST_ITEMS} more`] : items;
+    const items = value.slice(0, MAX_ITEMS).map((item) => truncate(item, depth + 1));
+    return value.length > MAX_ITEMS ? [...items, `… ${value.length - MAX_ITEMS} more`] : items;
   }
-  return withMembers(value, (item) => brief(item, depth + 1));
+  return mapValues(value, (item) => truncate(item, depth + 1));
 };

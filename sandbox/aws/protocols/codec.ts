@@ -29,10 +29,10 @@ const codecs: Readonly<Record<ProtocolName, (model: ServiceModel) => Codec>> = {
 };
 
 /** Detects the protocol of a request. CloudWatch clients can use any of three. */
-export const protocolOf = (model: ServiceModel, { headers }: WireRequest): ProtocolName => {
-  const spoken: ProtocolName | undefined =
+export const detectProtocol = (model: ServiceModel, { headers }: WireRequest): ProtocolName => {
+  const requested: ProtocolName | undefined =
     headers['smithy-protocol'] === 'rpc-v2-cbor' ? 'cbor' : headers['x-amz-target'] ? 'json' : model.protocols[0];
-  return model.protocols.find((name) => name === spoken) ?? model.protocols[0] ?? 'json';
+  return model.protocols.find((name) => name === requested) ?? model.protocols[0] ?? 'json';
 };
 
 export const codecFor = (model: ServiceModel, protocol: ProtocolName): Codec => codecs[protocol](model);

@@ -6,26 +6,29 @@ import { bytes, text, type WireRequest, type WireResponse, xmlText } from './wir
  * each filter name to its first value. The output is a list of groups or subnets.
  */
 export const ec2Codec = (): Codec => ({
-  operation: (request) => formOf(request).get('Action') ?? undefined,
+  operation: (request) => parseForm(request).get('Action') ?? undefined,
   input: async (request) => {
-    const form = formOf(request);
+    const form = parseForm(request);
     const filters = [...form].filter(([key]) => /^Filter\.\d+\.Name$/.test(key));
     return Object.fromEntries(filters.map(([key, name]) => [name, form.get(key.replace(/Name$/, 'Value.1'))]));
   },
   answer: ({ name }, found, requestId) => {
-    const items = Object.values<Record<string, string>>(Object(found)).map((item) => tag('item', members(item)));
+    const items = Object.values<Record<string, string>>(Object(found)).map((item) => tag('item', toElements(item)));
     const list = name === 'DescribeSubnets' ? 'subnetSet' : 'securityGroupInfo';
-    return respond(200, tag(`${name}Response`, members({ requestId }) + tag(list, items.join(''))));
+    return respond(200, tag(`${name}Response`, toElements({ requestId }) + tag(list, items.join(''))));
   },
   refuse: ({ status, code: Code, message: Message }, RequestID) =>
-    respond(status, tag('Response', tag('Errors', tag('Error', members({ Code, Message }))) + members({ RequestID }))),
+    respond(
+      status,
+      tag('Response', tag('Errors', tag('Error', toElements({ Code, Message }))) + toElements({ RequestID })),
+    ),
 });
 
-const formOf = ({ body }: WireRequest): URLSearchParams => new URLSearchParams(text(body));
+const parseForm = ({ body }: WireRequest): URLSearchParams => new URLSearchParams(text(body));
 
 const tag = (name: string, xml: string): string => `<${name}>${xml}</${name}>`;
 
-const members = (texts: Readonly<Record<string, string>>): string =>
+const toElements = (texts: Readonly<Record<string, string>>): string =>
   Object.entries(texts)
     .map(([name, value]) => tag(name, xmlText(value)))
     .join('');

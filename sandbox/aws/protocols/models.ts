@@ -14,7 +14,7 @@ import * as sqs from '@aws-sdk/client-sqs';
 import * as ssm from '@aws-sdk/client-ssm';
 import * as sts from '@aws-sdk/client-sts';
 import type { ServiceId } from '../service.ts';
-import { type ErrorModel, errorsOf, type OperationModel, operationsOf } from './schema.ts';
+import { type ErrorModel, listErrorModels, listOperationModels, type OperationModel } from './schema.ts';
 
 export type ProtocolName = 'query' | 'ec2' | 'json' | 'cbor' | 'rest-xml' | 'rest-json' | 's3';
 
@@ -38,23 +38,23 @@ export interface ServiceModel {
   readonly errors: ReadonlyMap<string, ErrorModel>;
 }
 
-type Facts = Partial<ServiceModel> & Pick<ServiceModel, 'protocols'>;
+type ModelMetadata = Partial<ServiceModel> & Pick<ServiceModel, 'protocols'>;
 
-const model = (id: ServiceId, sdk: object, facts: Facts): ServiceModel => ({
+const model = (id: ServiceId, sdk: object, metadata: ModelMetadata): ServiceModel => ({
   target: '',
   jsonVersion: '1.1',
   version: '',
   xmlns: '',
   raw: false,
   queryCompatible: false,
-  ...facts,
+  ...metadata,
   id,
-  operations: operationsOf(sdk),
-  errors: errorsOf(sdk),
+  operations: listOperationModels(sdk),
+  errors: listErrorModels(sdk),
 });
 
 /** Stands in for an SDK client that is not installed. The operations have no input or output schema. */
-const only = (...names: string[]): object =>
+const stubClient = (...names: string[]): object =>
   Object.fromEntries(names.map((name) => [`${name}$`, [9, '', name, 0, 'unit', 'unit']]));
 
 /** Keyed by signing name. Targets, versions and namespaces come from botocore's service models (`metadata`). */
@@ -64,13 +64,13 @@ export const models: Readonly<Record<ServiceId, ServiceModel>> = {
     version: '2015-02-02',
     xmlns: 'http://elasticache.amazonaws.com/doc/2015-02-02/',
   }),
-  ec2: model('ec2', only('DescribeSecurityGroups', 'DescribeSubnets'), {
+  ec2: model('ec2', stubClient('DescribeSecurityGroups', 'DescribeSubnets'), {
     protocols: ['ec2'],
     version: '2016-11-15',
     raw: true,
   }),
   ecs: model('ecs', ecs, { protocols: ['json'], target: 'AmazonEC2ContainerServiceV20141113' }),
-  kms: model('kms', only('DescribeKey'), { protocols: ['json'], target: 'TrentService', raw: true }),
+  kms: model('kms', stubClient('DescribeKey'), { protocols: ['json'], target: 'TrentService', raw: true }),
   sns: model('sns', sns, {
     protocols: ['query'],
     version: '2010-03-31',

@@ -13,8 +13,8 @@ export const queryCodec = (model: ServiceModel): Codec => {
     body: bytes(xml),
   });
   return {
-    operation: (request) => formOf(request).get('Action') ?? undefined,
-    input: async (request, operation) => readQuery(operation.input, formOf(request)),
+    operation: (request) => parseForm(request).get('Action') ?? undefined,
+    input: async (request, operation) => readQuery(operation.input, parseForm(request)),
     answer: (operation, output, requestId) => {
       const { name } = operation;
       const result = operation.output.isUnitSchema()
@@ -24,17 +24,17 @@ export const queryCodec = (model: ServiceModel): Codec => {
       return respond(200, `<${name}Response xmlns="${model.xmlns}">${result}${metadata}</${name}Response>`, requestId);
     },
     refuse: (error, requestId) => {
-      const known = model.errors.get(error.code);
-      const status = known?.status ?? error.status;
-      const members = known ? errorXml(known, errorMembers(known, error)) : '';
-      const fields = { code: known?.queryCode ?? error.code, message: error.message, members };
+      const errorModel = model.errors.get(error.code);
+      const status = errorModel?.status ?? error.status;
+      const members = errorModel ? errorXml(errorModel, errorMembers(errorModel, error)) : '';
+      const fields = { code: errorModel?.queryCode ?? error.code, message: error.message, members };
       return respond(status, errorDocument(model.xmlns, { ...fields, status, requestId }), requestId);
     },
   };
 };
 
 /** Parses a request's parameters from its body or query string. */
-const formOf = ({ path, body }: WireRequest): URLSearchParams =>
+const parseForm = ({ path, body }: WireRequest): URLSearchParams =>
   body.byteLength > 0 ? new URLSearchParams(text(body)) : splitPath(path).query;
 
 const write = (operation: OperationModel, output: unknown): string => {
@@ -47,7 +47,7 @@ const write = (operation: OperationModel, output: unknown): string => {
   // The type requires a full client configuration, but the serializer only uses the members of `serde`.
   serializer.setSerdeContext(serde as never);
   serializer.write(operation.output, output ?? {});
-  return rootless(String(serializer.flush()));
+  return stripRootElement(String(serializer.flush()));
 };
 
 interface ErrorFields {
@@ -130,7 +130,7 @@ const readMap = (schema: NormalizedSchema, path: string, params: Params): Record
 };
 
 /** The content of a document's root element. */
-const rootless = (xml: string): string => {
+const stripRootElement = (xml: string): string => {
   const start = xml.indexOf('>');
   return xml[start - 1] === '/' ? '' : xml.slice(start + 1, xml.lastIndexOf('</'));
 };
@@ -151,5 +151,5 @@ export const errorXml = (model: ErrorModel, members: Readonly<Record<string, unk
   // The type requires a full client configuration, but the serializer only uses the members of `serde`.
   serializer.setSerdeContext(serde as never);
   serializer.write(model.shape, rest);
-  return rootless(String(serializer.flush()));
+  return stripRootElement(String(serializer.flush()));
 };

@@ -3,7 +3,17 @@ import type { Codec } from './codec.ts';
 import type { ServiceModel } from './models.ts';
 import { errorDocument, errorXml, rootName } from './query.ts';
 import { errorMembers, type OperationModel, serde, timestamps } from './schema.ts';
-import { bytes, payloadOf, readBindings, readPayload, routeOf, routesOf, splitOutput, text, xmlText } from './wire.ts';
+import {
+  buildRoutes,
+  bytes,
+  findPayloadMember,
+  matchRoute,
+  readBindings,
+  readPayload,
+  splitOutput,
+  text,
+  xmlText,
+} from './wire.ts';
 
 const shapes = new JsonCodec2({ timestampFormat: timestamps.epoch, jsonName: true, httpBindings: true });
 // The type requires a full client configuration, but the codec only uses the members of `serde`.
@@ -11,9 +21,9 @@ shapes.setSerdeContext(serde as never);
 
 /** REST with JSON bodies, for Lambda. An invocation's payload is the whole body, and its outcome is in the headers. */
 export const restJsonCodec = (model: ServiceModel): Codec => {
-  const routes = routesOf(model);
+  const routes = buildRoutes(model);
   return {
-    operation: (request) => routeOf(routes, request)?.route.operation.name,
+    operation: (request) => matchRoute(routes, request)?.route.operation.name,
     input: async (request, operation) => ({
       ...(await readBody(request.body, operation)),
       ...readBindings(routes, request),
@@ -27,16 +37,16 @@ export const restJsonCodec = (model: ServiceModel): Codec => {
       };
     },
     refuse: (error, requestId) => {
-      const known = model.errors.get(error.code);
-      const members = errorMembers(known, error);
-      const parts = known ? splitOutput(known.shape, members) : { headers: {}, body: members };
-      const status = known?.status ?? error.status;
+      const errorModel = model.errors.get(error.code);
+      const members = errorMembers(errorModel, error);
+      const parts = errorModel ? splitOutput(errorModel.shape, members) : { headers: {}, body: members };
+      const status = errorModel?.status ?? error.status;
       return {
         status,
         headers: {
           'content-type': 'application/json',
           'x-amzn-requestid': requestId,
-          'x-amzn-errortype': known?.name ?? error.code,
+          'x-amzn-errortype': errorModel?.name ?? error.code,
           ...parts.headers,
         },
         body: bytes(JSON.stringify({ Type: status < 500 ? 'User' : 'Service', ...parts.body })),
@@ -46,7 +56,7 @@ export const restJsonCodec = (model: ServiceModel): Codec => {
 };
 
 const readBody = async (body: Uint8Array, { input }: OperationModel): Promise<object> => {
-  const payload = payloadOf(input);
+  const payload = findPayloadMember(input);
   if (body.byteLength === 0) return {};
   if (payload) return { [payload[0]]: readPayload(payload[1], body) };
   const parsed: unknown = JSON.parse(text(body));
@@ -56,7 +66,7 @@ const readBody = async (body: Uint8Array, { input }: OperationModel): Promise<ob
 };
 
 const writeBody = ({ output }: OperationModel, members: Readonly<Record<string, unknown>>): Uint8Array => {
-  const payload = payloadOf(output);
+  const payload = findPayloadMember(output);
   if (payload) {
     const value = members[payload[0]];
     return value instanceof Uint8Array ? value : bytes(value === undefined ? '' : String(value));
@@ -74,7 +84,7 @@ const writeBody = ({ output }: OperationModel, members: Readonly<Record<string, 
  * reasons, which neither botocore nor the SDK recognises. AWS does not document when it uses each format.
  */
 export const restXmlCodec = (model: ServiceModel): Codec => {
-  const routes = routesOf(model);
+  const routes = buildRoutes(model);
   const settings = {
     timestampFormat: timestamps.iso,
     httpBindings: true,
@@ -96,7 +106,7 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
     return Object(await deserializer.read(input, body));
   };
   return {
-    operation: (request) => routeOf(routes, request)?.route.operation.name,
+    operation: (request) => matchRoute(routes, request)?.route.operation.name,
     input: async (request, operation) => ({
       ...(await readBody(request.body, operation)),
       ...readBindings(routes, request),
@@ -110,8 +120,8 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
       return respond(status ?? operation.http?.[2] ?? 200, xml, { ...headers, 'x-amzn-requestid': requestId });
     },
     refuse: (error, requestId) => {
-      const known = model.errors.get(error.code);
-      const status = known?.status ?? error.status;
+      const errorModel = model.errors.get(error.code);
+      const status = errorModel?.status ?? error.status;
       if (error.members.isBare) {
         const reasons = [error.members.messages]
           .flat()
@@ -119,7 +129,10 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
         const xml = `<?xml version="1.0"?><${error.code} xmlns="${model.xmlns}"><Messages>${reasons.join('')}</Messages></${error.code}>`;
         return { status, headers: { 'content-type': 'text/xml', 'x-amzn-requestid': requestId }, body: bytes(xml) };
       }
-      const members = known && known.name !== 'InvalidChangeBatch' ? errorXml(known, errorMembers(known, error)) : '';
+      const members =
+        errorModel && errorModel.name !== 'InvalidChangeBatch'
+          ? errorXml(errorModel, errorMembers(errorModel, error))
+          : '';
       const xml = errorDocument(model.xmlns, { code: error.code, message: error.message, members, status, requestId });
       return { status, headers: { 'content-type': 'text/xml', 'x-amzn-requestid': requestId }, body: bytes(xml) };
     },

@@ -51,26 +51,26 @@ const write = (operation: OperationModel, output: unknown): Uint8Array => {
  * JSON 1.0 identifies an error by its absolute shape id, and JSON 1.1 by its bare name.
  * https://smithy.io/2.0/aws/protocols/aws-json-1_0-protocol.html#operation-error-serialization
  */
-const errorBody = (model: ServiceModel, refusal: AwsError): object => {
-  const known = model.errors.get(refusal.code);
-  const absolute = known?.shapeId ?? `com.amazon.coral.service#${refusal.code}`;
-  const bare = known?.name ?? refusal.code;
+const errorBody = (model: ServiceModel, error: AwsError): object => {
+  const modelled = model.errors.get(error.code);
+  const absolute = modelled?.shapeId ?? `com.amazon.coral.service#${error.code}`;
+  const bare = modelled?.name ?? error.code;
   return {
-    __type: model.raw ? rawType(known?.name, refusal.code) : model.jsonVersion === '1.0' ? absolute : bare,
-    ...errorMembers(known, refusal),
+    __type: model.raw ? rawType(modelled?.name, error.code) : model.jsonVersion === '1.0' ? absolute : bare,
+    ...errorMembers(modelled, error),
   };
 };
 
 /** DynamoDB responses use an older namespace than its model does. */
-const rawType = (known: string | undefined, code: string): string =>
-  known === undefined ? `com.amazon.coral.service#${code}` : `com.amazonaws.dynamodb.v20120810#${known}`;
+const rawType = (modelled: string | undefined, code: string): string =>
+  modelled === undefined ? `com.amazon.coral.service#${code}` : `com.amazonaws.dynamodb.v20120810#${modelled}`;
 
 /** https://smithy.io/2.0/aws/protocols/aws-query-protocol.html#aws-protocols-awsquerycompatible-trait */
-const queryError = (model: ServiceModel, refusal: AwsError): Record<string, string> => {
+const queryError = (model: ServiceModel, error: AwsError): Record<string, string> => {
   if (!model.queryCompatible) return {};
-  const known = model.errors.get(refusal.code);
-  const status = known?.status ?? refusal.status;
-  return { 'x-amzn-query-error': `${known?.queryCode ?? refusal.code};${status < 500 ? 'Sender' : 'Receiver'}` };
+  const modelled = model.errors.get(error.code);
+  const status = modelled?.status ?? error.status;
+  return { 'x-amzn-query-error': `${modelled?.queryCode ?? error.code};${status < 500 ? 'Sender' : 'Receiver'}` };
 };
 
 const cborShapes = new CborCodec();
@@ -106,11 +106,11 @@ export const cborCodec = (model: ServiceModel): Codec => {
       return respond(200, serializer.flush(), { 'x-amzn-requestid': requestId });
     },
     refuse: (error, requestId) => {
-      const known = model.errors.get(error.code);
+      const modelled = model.errors.get(error.code);
       const serializer = cborShapes.createSerializer();
-      const type = known?.shapeId ?? `com.amazon.coral.service#${error.code}`;
-      serializer.write(DOCUMENT, { __type: type, ...errorMembers(known, error) });
-      return respond(known?.status ?? error.status, serializer.flush(), {
+      const type = modelled?.shapeId ?? `com.amazon.coral.service#${error.code}`;
+      serializer.write(DOCUMENT, { __type: type, ...errorMembers(modelled, error) });
+      return respond(modelled?.status ?? error.status, serializer.flush(), {
         'x-amzn-requestid': requestId,
         ...queryError(model, error),
       });

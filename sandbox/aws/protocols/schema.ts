@@ -42,7 +42,7 @@ export const timestamps = {
 type Tuple = readonly [number, string, string, ...unknown[]];
 const isTuple = (value: unknown): value is Tuple => Array.isArray(value) && typeof value[2] === 'string';
 
-const tuplesOf = (sdk: object, kind: number): Tuple[] =>
+const listTuples = (sdk: object, kind: number): Tuple[] =>
   Object.entries(sdk)
     .filter(([name]) => name.endsWith('$'))
     .map(([, value]) => value)
@@ -50,10 +50,10 @@ const tuplesOf = (sdk: object, kind: number): Tuple[] =>
     .filter(([k]) => k === kind);
 
 /** Every operation that an SDK module exports. */
-export const operationsOf = (sdk: object): ReadonlyMap<string, OperationModel> =>
-  new Map(tuplesOf(sdk, 9).map((tuple) => [tuple[2], operation(tuple)]));
+export const listOperationModels = (sdk: object): ReadonlyMap<string, OperationModel> =>
+  new Map(listTuples(sdk, 9).map((tuple) => [tuple[2], toOperationModel(tuple)]));
 
-const operation = ([, , name, traits, input, output]: Tuple): OperationModel => ({
+const toOperationModel = ([, , name, traits, input, output]: Tuple): OperationModel => ({
   name,
   // These tuples come from the SDK's schema modules, where input and output are references to schemas.
   input: NormalizedSchema.of(input as SchemaRef),
@@ -62,12 +62,12 @@ const operation = ([, , name, traits, input, output]: Tuple): OperationModel => 
 });
 
 /** Every error that an SDK module exports, by shape name and by query code. */
-export const errorsOf = (sdk: object): ReadonlyMap<string, ErrorModel> => {
-  const errors = tuplesOf(sdk, -3).map(error);
+export const listErrorModels = (sdk: object): ReadonlyMap<string, ErrorModel> => {
+  const errors = listTuples(sdk, -3).map(toErrorModel);
   return new Map([...errors.map((e) => [e.queryCode, e] as const), ...errors.map((e) => [e.name, e] as const)]);
 };
 
-const error = (tuple: Tuple): ErrorModel => {
+const toErrorModel = (tuple: Tuple): ErrorModel => {
   const shape = NormalizedSchema.of(tuple as unknown as SchemaRef);
   const { awsQueryError, httpError } = shape.getMergedTraits();
   // Traits are typed as unknown; this one is [code, status] (aws.protocols#awsQueryError).
@@ -84,9 +84,9 @@ const error = (tuple: Tuple): ErrorModel => {
 /** Returns the members of an error response. The shape determines the name of the message member. */
 export const errorMembers = (
   model: ErrorModel | undefined,
-  refusal: { readonly message: string; readonly members: Readonly<Record<string, unknown>> },
+  awsError: { readonly message: string; readonly members: Readonly<Record<string, unknown>> },
 ): Record<string, unknown> => {
   const names = model ? [...model.shape.structIterator()].map(([name]) => name) : [];
   const messageName = names.find((name) => name.toLowerCase() === 'message') ?? 'message';
-  return { ...refusal.members, [messageName]: refusal.message };
+  return { ...awsError.members, [messageName]: awsError.message };
 };

@@ -80,7 +80,7 @@ interface Route {
 }
 
 /** Builds a model's routes, most specific first. */
-export const routesOf = (model: ServiceModel): readonly Route[] =>
+export const buildRoutes = (model: ServiceModel): readonly Route[] =>
   [...model.operations.values()]
     .flatMap((operation) => (operation.http ? [route(operation, operation.http)] : []))
     .sort((a, b) => a.labels.length - b.labels.length || b.constants.length - a.constants.length);
@@ -96,7 +96,7 @@ const route = (operation: OperationModel, [method, uri]: readonly [string, strin
 };
 
 /** Finds the route that matches a request, along with its label values. */
-export const routeOf = (routes: readonly Route[], request: WireRequest) => {
+export const matchRoute = (routes: readonly Route[], request: WireRequest) => {
   const { path, query } = splitPath(request.path);
   for (const candidate of routes) {
     const match = candidate.method === request.method ? candidate.pattern.exec(path) : null;
@@ -108,7 +108,7 @@ export const routeOf = (routes: readonly Route[], request: WireRequest) => {
 
 /** Reads the input members that are bound to the path, the query string and the headers. */
 export const readBindings = (routes: readonly Route[], request: WireRequest): Record<string, unknown> => {
-  const found = routeOf(routes, request);
+  const found = matchRoute(routes, request);
   if (!found) throw new TypeError('no operation at this path');
   const { query } = splitPath(request.path);
   const bound: Record<string, unknown> = {};
@@ -127,7 +127,7 @@ export const readBindings = (routes: readonly Route[], request: WireRequest): Re
 };
 
 /** Finds the member that makes up the whole body, if the shape has one. */
-export const payloadOf = (schema: NormalizedSchema): readonly [string, NormalizedSchema] | undefined =>
+export const findPayloadMember = (schema: NormalizedSchema): readonly [string, NormalizedSchema] | undefined =>
   schema.isStructSchema()
     ? [...schema.structIterator()].find(([, member]) => member.getMergedTraits().httpPayload)
     : undefined;

@@ -20,8 +20,8 @@ import {
   deleteAlarms,
   putCompositeAlarm,
   putMetricAlarm,
+  setActionsEnabled,
   setAlarmState,
-  switchActions,
 } from './cloudwatch/change-alarms.ts';
 import { describeAlarms } from './cloudwatch/describe-alarms.ts';
 import { createEvaluation, type Evaluation } from './cloudwatch/evaluation.ts';
@@ -30,7 +30,7 @@ import { getMetricData } from './cloudwatch/metric-data.ts';
 import { getMetricStatistics } from './cloudwatch/metric-statistics.ts';
 import { MetricStore } from './cloudwatch/metric-store.ts';
 import { type CloudwatchDependencies, cloudwatchDelays, invalidValue } from './cloudwatch/ports.ts';
-import { samplesOf } from './cloudwatch/put-metric-data.ts';
+import { toMetricSamples } from './cloudwatch/put-metric-data.ts';
 import { createTransitions, type Transitions } from './cloudwatch/transitions.ts';
 
 export {
@@ -57,7 +57,7 @@ export interface Cloudwatch {
  * Simulates Amazon CloudWatch metrics and alarms. Alarms are evaluated the same way as in AWS. Regions are isolated.
  */
 export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwatch => {
-  const { clock, isDark } = dependencies;
+  const { clock, isUnreachable } = dependencies;
   const delays = { ...cloudwatchDelays, ...dependencies.delays };
   const regions = new Map<string, RegionState>();
   const home = (region: string): RegionState => {
@@ -67,14 +67,14 @@ export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwat
   };
   const put: Parameters<typeof createOperations>[0]['put'] = (region, input) => {
     const now = clock.now();
-    for (const { id, sample } of samplesOf(input, { now, visibilityMs: delays.visibilityMs }))
+    for (const { id, sample } of toMetricSamples(input, { now, visibilityMs: delays.visibilityMs }))
       home(region).metrics.put(id, { sample, now });
   };
 
   const transitions = createTransitions(dependencies);
   const evaluation: Evaluation = createEvaluation({
     clock,
-    ...(isDark && { isDark }),
+    ...(isUnreachable && { isUnreachable }),
     delays,
     regions: () => regions.values(),
     transitions,
@@ -86,20 +86,27 @@ export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwat
   };
 };
 
-interface Parts extends Pick<CloudwatchDependencies, 'clock' | 'history' | 'account'> {
+interface OperationDependencies extends Pick<CloudwatchDependencies, 'clock' | 'history' | 'account'> {
   readonly home: (region: string) => RegionState;
   readonly transitions: Transitions;
   readonly put: (region: string, input: Partial<PutMetricDataCommandInput>) => void;
 }
 
 /** The CloudWatch operations that the sandbox supports. */
-const createOperations = ({ clock, history, account, home, transitions, put }: Parts): Service['operations'] => {
+const createOperations = ({
+  clock,
+  history,
+  account,
+  home,
+  transitions,
+  put,
+}: OperationDependencies): Service['operations'] => {
   const source = ({ region }: Call) => ({ store: home(region).metrics, now: clock.now() });
-  const place = ({ region }: Call) => ({ home: home(region), account, now: clock.now() });
-  const effect = ({ region, operation }: Call, alarms: readonly (string | undefined)[]): void =>
+  const getContext = ({ region }: Call) => ({ home: home(region), account, now: clock.now() });
+  const recordEffect = ({ region, operation }: Call, alarms: readonly (string | undefined)[]): void =>
     history.append({ kind: 'effect', region, name: `monitoring:${operation}`, detail: { alarms } });
-  const changed = (call: Call, names: readonly (string | undefined)[] = []) => {
-    effect(call, names);
+  const recordChange = (call: Call, names: readonly (string | undefined)[] = []) => {
+    recordEffect(call, names);
     return {};
   };
 
@@ -115,29 +122,29 @@ const createOperations = ({ clock, history, account, home, transitions, put }: P
     GetMetricStatistics: (input: GetMetricStatisticsCommandInput, call) => getMetricStatistics(input, source(call)),
     ListMetrics: (input: ListMetricsCommandInput, call) => listMetrics(input, home(call.region).metrics),
     DescribeAlarms: (input: DescribeAlarmsCommandInput, call) =>
-      describeAlarms(input, { home: home(call.region), seesComposites: call.allows('*') }),
+      describeAlarms(input, { home: home(call.region), canReadComposites: call.allows('*') }),
     PutMetricAlarm: (input: PutMetricAlarmCommandInput, call) => {
-      putMetricAlarm(input, place(call));
-      return changed(call, [input.AlarmName]);
+      putMetricAlarm(input, getContext(call));
+      return recordChange(call, [input.AlarmName]);
     },
     PutCompositeAlarm: (input: PutCompositeAlarmCommandInput, call) => {
-      const { composite, change } = putCompositeAlarm(input, place(call));
-      effect(call, [input.AlarmName]);
+      const { composite, change } = putCompositeAlarm(input, getContext(call));
+      recordEffect(call, [input.AlarmName]);
       transitions.evaluate(home(call.region), composite, change);
       return {};
     },
-    DeleteAlarms: (input: DeleteAlarmsCommandInput, call) => changed(call, deleteAlarms(input, home(call.region))),
+    DeleteAlarms: (input: DeleteAlarmsCommandInput, call) => recordChange(call, deleteAlarms(input, home(call.region))),
     SetAlarmState: (input: SetAlarmStateCommandInput, call) => {
       setAlarmState(input, { home: home(call.region), enter: transitions.enter });
       return {};
     },
     EnableAlarmActions: (input: EnableAlarmActionsCommandInput, call) => {
-      switchActions(input.AlarmNames ?? [], { home: home(call.region), on: true });
-      return changed(call, input.AlarmNames);
+      setActionsEnabled(input.AlarmNames ?? [], { home: home(call.region), on: true });
+      return recordChange(call, input.AlarmNames);
     },
     DisableAlarmActions: (input: DisableAlarmActionsCommandInput, call) => {
-      switchActions(input.AlarmNames ?? [], { home: home(call.region), on: false });
-      return changed(call, input.AlarmNames);
+      setActionsEnabled(input.AlarmNames ?? [], { home: home(call.region), on: false });
+      return recordChange(call, input.AlarmNames);
     },
   };
 };

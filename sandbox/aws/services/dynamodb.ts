@@ -1,18 +1,18 @@
 import type { Clock } from '../../clock.ts';
 import type { History } from '../../history.ts';
-import { AwsError, type Call, causeOf, type Operation, type Service } from '../service.ts';
+import { AwsError, type Call, describeEffectCause, type Operation, type Service } from '../service.ts';
 import {
+  applyItemUpdate,
   bindings,
   condition,
-  holds,
+  type DynamoJson,
+  evaluateItemCondition,
   type Item,
   isObject,
   keyCondition,
-  plain,
-  refuseUnknown,
+  rejectUnsupportedInput,
+  toPlainItem,
   update,
-  updated,
-  type Wire,
 } from './dynamodb/evaluate.ts';
 
 /** The CloudFormation properties of an `AWS::DynamoDB::Table` or `AWS::DynamoDB::GlobalTable`. */
@@ -55,73 +55,79 @@ interface Table {
  * event loop.
  */
 export const createDynamodb = ({ clock, history, account, regions }: DynamodbDependencies): Dynamodb => {
-  const places = new Map(regions.map((region) => [region, new Map<string, Table>()]));
-  const tablesOf = (region: string): Map<string, Table> => {
-    const tables = places.get(region);
+  const tablesByRegion = new Map(regions.map((region) => [region, new Map<string, Table>()]));
+  const getTables = (region: string): Map<string, Table> => {
+    const tables = tablesByRegion.get(region);
     if (!tables) throw new AwsError('UnrecognizedClientException', `The sandbox has no DynamoDB in ${region}.`);
     return tables;
   };
-  const tableOf = ({ TableName }: Wire, { region }: Pick<Call, 'region'>): Table => {
-    const table = tablesOf(region).get(String(TableName));
+  const getTable = ({ TableName }: DynamoJson, { region }: Pick<Call, 'region'>): Table => {
+    const table = getTables(region).get(String(TableName));
     if (!table) throw new AwsError('ResourceNotFoundException', 'Requested resource not found');
     return table;
   };
-  const onlyTable = (region: string): Table | undefined => [...tablesOf(region).values()][0];
-  const arnOf = (region: string, name: string): string => `arn:aws:dynamodb:${region}:${account}:table/${name}`;
+  const onlyTable = (region: string): Table | undefined => [...getTables(region).values()][0];
+  const buildTableArn = (region: string, name: string): string => `arn:aws:dynamodb:${region}:${account}:table/${name}`;
 
-  const change =
-    (operation: string, next: (before: Item | undefined, input: Wire, table: Table) => Item | undefined): Operation =>
-    (input: Wire, call) => {
+  const writeOperation =
+    (
+      operation: string,
+      next: (before: Item | undefined, input: DynamoJson, table: Table) => Item | undefined,
+    ): Operation =>
+    (input: DynamoJson, call) => {
       const { region } = call;
-      refuseUnknown(input);
-      const table = tableOf(input, call);
-      const key = keyOf(table, input.Key ?? input.Item);
+      rejectUnsupportedInput(input);
+      const table = getTable(input, call);
+      const key = encodeKey(table, input.Key ?? input.Item);
       const before = table.items.get(key);
-      if (input.ConditionExpression !== undefined && !holds(condition(input), before ?? {}, bindings(input)))
+      if (
+        input.ConditionExpression !== undefined &&
+        !evaluateItemCondition(condition(input), before ?? {}, bindings(input))
+      )
         throw new AwsError('ConditionalCheckFailedException', 'The conditional request failed');
       const after = next(before, input, table);
       if (after) table.items.set(key, after);
       else table.items.delete(key);
       const detail = {
         table: input.TableName,
-        key: plain(keysIn(table, input.Key ?? input.Item)),
-        ...(before && { before: plain(before) }),
-        ...(after && { after: plain(after) }),
-        ...causeOf(call),
+        key: toPlainItem(pickKeyAttributes(table, input.Key ?? input.Item)),
+        ...(before && { before: toPlainItem(before) }),
+        ...(after && { after: toPlainItem(after) }),
+        ...describeEffectCause(call),
       };
       history.append({ kind: 'effect', region, name: `dynamodb:${operation}`, detail });
       return {};
     };
 
   /** Query and Scan: every matching item, sorted by key, in one page. */
-  const list: Operation = (input: Wire, call) => {
-    refuseUnknown(input);
-    const { items } = tableOf(input, call);
-    const wanted = input.KeyConditionExpression === undefined ? undefined : keyCondition(input);
+  const list: Operation = (input: DynamoJson, call) => {
+    rejectUnsupportedInput(input);
+    const { items } = getTable(input, call);
+    const keyFilter = input.KeyConditionExpression === undefined ? undefined : keyCondition(input);
     const sorted = [...items].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
-    const Items = sorted.filter((item) => !wanted || holds(wanted, item, bindings(input)));
+    const Items = sorted.filter((item) => !keyFilter || evaluateItemCondition(keyFilter, item, bindings(input)));
     if (input.ScanIndexForward === false) Items.reverse();
     return { Items, Count: Items.length, ScannedCount: Items.length };
   };
 
   const operations: Record<string, Operation> = {
-    GetItem: (input: Wire, call) => {
-      const table = tableOf(input, call);
-      const Item = table.items.get(keyOf(table, input.Key));
+    GetItem: (input: DynamoJson, call) => {
+      const table = getTable(input, call);
+      const Item = table.items.get(encodeKey(table, input.Key));
       return Item ? { Item } : {};
     },
-    PutItem: change('PutItem', (_, { Item }) => (isObject(Item) ? Item : {})),
-    DeleteItem: change('DeleteItem', () => undefined),
-    UpdateItem: change('UpdateItem', (before, input, table) =>
-      updated(update(input), before ?? keysIn(table, input.Key), bindings(input)),
+    PutItem: writeOperation('PutItem', (_, { Item }) => (isObject(Item) ? Item : {})),
+    DeleteItem: writeOperation('DeleteItem', () => undefined),
+    UpdateItem: writeOperation('UpdateItem', (before, input, table) =>
+      applyItemUpdate(update(input), before ?? pickKeyAttributes(table, input.Key), bindings(input)),
     ),
     Query: list,
     Scan: list,
-    ListTables: (_, { region }) => ({ TableNames: [...tablesOf(region).keys()].sort() }),
-    DescribeTable: (input: Wire, call) => {
-      const { properties, createdAt, items } = tableOf(input, call);
+    ListTables: (_, { region }) => ({ TableNames: [...getTables(region).keys()].sort() }),
+    DescribeTable: (input: DynamoJson, call) => {
+      const { properties, createdAt, items } = getTable(input, call);
       const { TableName, KeySchema, AttributeDefinitions, BillingMode = 'PAY_PER_REQUEST' } = properties;
-      const described = { TableName, TableArn: arnOf(call.region, TableName), KeySchema, AttributeDefinitions };
+      const described = { TableName, TableArn: buildTableArn(call.region, TableName), KeySchema, AttributeDefinitions };
       const state = { TableStatus: 'ACTIVE', CreationDateTime: createdAt / 1000, ItemCount: items.size };
       return { Table: { ...described, ...state, BillingModeSummary: { BillingMode } } };
     },
@@ -130,16 +136,16 @@ export const createDynamodb = ({ clock, history, account, regions }: DynamodbDep
     id: 'dynamodb',
     operations,
     ensureTable: async (region, properties) => {
-      const tables = tablesOf(region);
+      const tables = getTables(region);
       const { TableName, KeySchema } = properties;
       const keys = Array.isArray(KeySchema) ? KeySchema.map(({ AttributeName }) => String(AttributeName)) : [];
       if (!tables.has(TableName)) tables.set(TableName, { properties, createdAt: clock.now(), keys, items: new Map() });
-      return { arn: arnOf(region, TableName) };
+      return { arn: buildTableArn(region, TableName) };
     },
     item: (region, key) => {
       const table = onlyTable(region);
-      const item = table?.items.get(textKeyOf(table, key));
-      return item && plain(item);
+      const item = table?.items.get(encodeStringKey(table, key));
+      return item && toPlainItem(item);
     },
     save: (region) => {
       const table = onlyTable(region);
@@ -152,20 +158,20 @@ export const createDynamodb = ({ clock, history, account, regions }: DynamodbDep
     },
     forget: (region, key) => {
       const table = onlyTable(region);
-      table?.items.delete(textKeyOf(table, key));
+      table?.items.delete(encodeStringKey(table, key));
       history.append({ kind: 'fault', region, name: 'dynamodb:Forgotten', detail: { key } });
     },
   };
 };
 
-const textKeyOf = ({ keys }: Table, key: Readonly<Record<string, string>>): string =>
+const encodeStringKey = ({ keys }: Table, key: Readonly<Record<string, string>>): string =>
   keys.map((name) => `S:${key[name]}`).join('\n');
 
-const keysIn = ({ keys }: Table, item: unknown): Item =>
+const pickKeyAttributes = ({ keys }: Table, item: unknown): Item =>
   Object.fromEntries(keys.flatMap((name) => (isObject(item) && name in item ? [[name, item[name]]] : [])));
 
-const keyOf = (table: Table, item: unknown): string => {
-  const found = keysIn(table, item);
+const encodeKey = (table: Table, item: unknown): string => {
+  const found = pickKeyAttributes(table, item);
   return table.keys
     .map((name) => {
       const [[type, value] = []] = Object.entries(Object(found[name]));

@@ -3,17 +3,17 @@ import type { History } from '../../history.ts';
 import type { Network } from '../../network.ts';
 import type { Service } from '../service.ts';
 import {
+  defaultEcsDelays,
+  defaultServiceSettings,
   type EcsDelays,
   type Revision,
   type ServiceRef,
   type ServiceSettings,
   type ServiceState,
-  usualEcsDelays,
-  usualSettings,
 } from './ecs/model.ts';
-import { type Clusters, clusterKey, operationsOf, type Registered } from './ecs/operations.ts';
+import { type Clusters, clusterKey, createEcsOperations, type RegisteredService } from './ecs/operations.ts';
 import { Scheduler } from './ecs/scheduler.ts';
-import type { Surroundings } from './ecs/tasks.ts';
+import type { EcsServiceContext } from './ecs/tasks.ts';
 
 /** Controls that simulate a service owner's actions and random failures. They throw if the service does not exist. */
 export interface Ecs {
@@ -40,7 +40,7 @@ export interface Ecs {
 interface EcsDependencies {
   readonly clock: Clock;
   readonly history: Pick<History, 'append'>;
-  readonly network: Pick<Network, 'isDark'>;
+  readonly network: Pick<Network, 'isUnreachable'>;
   readonly account: string;
   readonly parameter: (region: string, reference: string) => string | undefined;
   readonly delays?: Partial<EcsDelays> | undefined;
@@ -51,37 +51,37 @@ interface EcsDependencies {
  */
 export const createEcs = (dependencies: EcsDependencies): Ecs => {
   const clusters: Clusters = new Map();
-  const delays = { ...usualEcsDelays, ...dependencies.delays };
+  const delays = { ...defaultEcsDelays, ...dependencies.delays };
   let count = 0;
   let isStopped = false;
   const append: History['append'] = (entry) => (isStopped ? undefined : dependencies.history.append(entry));
   const shared = { ...dependencies, history: { append }, delays, nextNumber: () => ++count };
-  const servicesAt = ({ region, cluster }: ServiceRef) => clusters.get(clusterKey(region, cluster));
-  const schedulerOf = (ref: ServiceRef): Scheduler => {
-    const found = servicesAt(ref)?.get(ref.service);
+  const getClusterServices = ({ region, cluster }: ServiceRef) => clusters.get(clusterKey(region, cluster));
+  const getScheduler = (ref: ServiceRef): Scheduler => {
+    const found = getClusterServices(ref)?.get(ref.service);
     if (!found) throw new RangeError(`${ref.region} has no ECS service ${ref.cluster}/${ref.service}`);
     return found.scheduler;
   };
   return {
-    service: { id: 'ecs', operations: operationsOf(clusters) },
+    service: { id: 'ecs', operations: createEcsOperations(clusters) },
     delays,
     putService: ({ region, cluster, service }, settings) => {
-      const around = surroundingsOf({ region, cluster, service }, shared);
-      const services = servicesAt(around.ref) ?? new Map<string, Registered>();
+      const context = createServiceContext({ region, cluster, service }, shared);
+      const services = getClusterServices(context.ref) ?? new Map<string, RegisteredService>();
       void services.get(service)?.scheduler.stop();
-      const scheduler = new Scheduler(around, { ...usualSettings, ...settings });
-      const at = { ...around.ref, account: dependencies.account };
-      clusters.set(clusterKey(region, cluster), services.set(service, { at, scheduler, note: around.note }));
+      const scheduler = new Scheduler(context, { ...defaultServiceSettings, ...settings });
+      const at = { ...context.ref, account: dependencies.account };
+      clusters.set(clusterKey(region, cluster), services.set(service, { at, scheduler, note: context.note }));
     },
     removeService: (ref) => {
-      void schedulerOf(ref).stop();
-      servicesAt(ref)?.delete(ref.service);
+      void getScheduler(ref).stop();
+      getClusterServices(ref)?.delete(ref.service);
     },
-    change: (ref, settings) => schedulerOf(ref).change(settings),
-    release: (ref, revision) => void schedulerOf(ref).release(revision),
-    rollBack: (ref) => schedulerOf(ref).fail('ECS deployment failed: alarm detected.', { rollback: true }),
-    killTasks: (ref) => schedulerOf(ref).killTasks(),
-    stateOf: (ref) => servicesAt(ref)?.get(ref.service)?.scheduler.state,
+    change: (ref, settings) => getScheduler(ref).change(settings),
+    release: (ref, revision) => void getScheduler(ref).release(revision),
+    rollBack: (ref) => getScheduler(ref).fail('ECS deployment failed: alarm detected.', { rollback: true }),
+    killTasks: (ref) => getScheduler(ref).killTasks(),
+    stateOf: (ref) => getClusterServices(ref)?.get(ref.service)?.scheduler.state,
     stop: async () => {
       isStopped = true;
       const all = [...clusters.values()].flatMap((services) => [...services.values()]);
@@ -91,16 +91,16 @@ export const createEcs = (dependencies: EcsDependencies): Ecs => {
 };
 
 /** How often a pending callback checks whether its unreachable Region has recovered. */
-const darkLookMs = 1000;
+const recoveryPollMs = 1000;
 
-const surroundingsOf = (
+const createServiceContext = (
   ref: ServiceRef,
-  shared: Omit<EcsDependencies, 'delays'> & Pick<Surroundings, 'delays' | 'nextNumber'>,
-): Surroundings => {
+  shared: Omit<EcsDependencies, 'delays'> & Pick<EcsServiceContext, 'delays' | 'nextNumber'>,
+): EcsServiceContext => {
   const { clock, history, network, parameter, delays, nextNumber } = shared;
   const { region, cluster, service } = ref;
-  const later: Surroundings['later'] = (ms, callback) =>
-    void clock.after(ms, () => (network.isDark(region) ? later(darkLookMs, callback) : callback()));
+  const later: EcsServiceContext['later'] = (ms, callback) =>
+    void clock.after(ms, () => (network.isUnreachable(region) ? later(recoveryPollMs, callback) : callback()));
   return {
     ref,
     delays,

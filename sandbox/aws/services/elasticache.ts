@@ -1,30 +1,30 @@
 import type { Service } from '../service.ts';
 import { type AccountState, findCluster } from './elasticache/account-state.ts';
-import { shownCluster } from './elasticache/describe-clusters.ts';
+import { toReplicationGroup } from './elasticache/describe-clusters.ts';
 import { GlobalDatastore } from './elasticache/global-datastore.ts';
 import {
   type ClusterRef,
   type ClusterSpec,
-  type Core,
   type ElastiCacheOptions,
   type Group,
   type Member,
-  nullBacking,
+  type ModelContext,
+  nullDataPlane,
 } from './elasticache/model.ts';
-import { operationsOf } from './elasticache/operations.ts';
-import { neighboursOf } from './elasticache/prerequisites.ts';
-import { type Behaviour, type Delays, usualBehaviour, usualDelays } from './elasticache/settings.ts';
+import { createElasticacheOperations } from './elasticache/operations.ts';
+import { createSupportingServices } from './elasticache/prerequisites.ts';
+import { type Behaviour, type Delays, defaultCacheBehaviour, defaultCacheDelays } from './elasticache/settings.ts';
 
 export {
-  type Backing,
+  type CacheDataPlane,
   type ClusterRef,
   type ElastiCacheOptions,
   type Group,
   type NewCluster,
-  nullBacking,
+  nullDataPlane,
 } from './elasticache/model.ts';
 export { endpointNames } from './elasticache/names.ts';
-export { type Behaviour, type Delays, noDelays, usualDelays } from './elasticache/settings.ts';
+export { type Behaviour, type Delays, defaultCacheDelays, noDelays } from './elasticache/settings.ts';
 
 interface GlobalSpec {
   readonly id: string;
@@ -88,11 +88,11 @@ export interface ElastiCache {
  * the network.
  */
 export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
-  const core: Core = {
+  const core: ModelContext = {
     ...options,
-    backing: options.backing ?? nullBacking,
-    delays: { ...usualDelays, ...options.delays },
-    behaviour: { ...usualBehaviour, ...options.behaviour },
+    backing: options.backing ?? nullDataPlane,
+    delays: { ...defaultCacheDelays, ...options.delays },
+    behaviour: { ...defaultCacheBehaviour, ...options.behaviour },
   };
   const state: AccountState = {
     core,
@@ -102,13 +102,13 @@ export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
     events: [],
     datastores: new Map(),
   };
-  const datastoreOf = (id: string): GlobalDatastore | undefined => {
+  const findDatastore = (id: string): GlobalDatastore | undefined => {
     const datastore = state.datastores.get(id);
     return datastore?.group.status === 'deleted' ? undefined : datastore;
   };
   return {
-    service: { id: 'elasticache', operations: operationsOf(state) },
-    neighbours: neighboursOf(core),
+    service: { id: 'elasticache', operations: createElasticacheOperations(state) },
+    neighbours: createSupportingServices(core),
     delays: core.delays,
     behaviour: core.behaviour,
     addReplicationGroup: (spec) => addReplicationGroup(state, spec),
@@ -119,13 +119,13 @@ export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
     cluster: ({ region, id }) => findCluster(state, region, id),
     status: ({ region, id }) => {
       const cluster = findCluster(state, region, id);
-      return cluster && shownCluster(state, cluster).Status;
+      return cluster && toReplicationGroup(state, cluster).Status;
     },
-    truth: (id) => datastoreOf(id)?.group,
+    truth: (id) => findDatastore(id)?.group,
     view: (id, region) => state.datastores.get(id)?.views.of(region),
-    writer: (id) => datastoreOf(id)?.writer,
+    writer: (id) => findDatastore(id)?.writer,
     settle: (id) => {
-      const datastore = datastoreOf(id);
+      const datastore = findDatastore(id);
       datastore?.rest(datastore.writer.region, 'settled');
     },
   };
@@ -148,22 +148,22 @@ const addReplicationGroup = (state: AccountState, spec: ClusterSpec): void => {
 };
 
 const addGlobalReplicationGroup = (state: AccountState, spec: GlobalSpec): void => {
-  const existing = ({ region, id }: ClusterRef): ClusterSpec => {
+  const getCluster = ({ region, id }: ClusterRef): ClusterSpec => {
     const cluster = findCluster(state, region, id);
     if (!cluster) throw new RangeError(`${region} has no replication group ${id}`);
     return cluster;
   };
-  const memberOf = (ref: ClusterRef, role: Member['role']): Member => ({
+  const toMember = (ref: ClusterRef, role: Member['role']): Member => ({
     region: ref.region,
     id: ref.id,
     role,
     status: 'associated',
-    automaticFailover: existing(ref).automaticFailover ?? 'enabled',
+    automaticFailover: getCluster(ref).automaticFailover ?? 'enabled',
   });
-  const primary = memberOf(spec.primary, 'PRIMARY');
-  const members = [primary, ...spec.secondaries.map((ref) => memberOf(ref, 'SECONDARY'))];
+  const primary = toMember(spec.primary, 'PRIMARY');
+  const members = [primary, ...spec.secondaries.map((ref) => toMember(ref, 'SECONDARY'))];
   const status = members.length > 1 ? 'available' : 'primary-only';
   const { id, description = ' ' } = spec;
-  const group: Group = { version: 1, id, description, status, members, pattern: existing(primary) };
+  const group: Group = { version: 1, id, description, status, members, pattern: getCluster(primary) };
   state.datastores.set(id, new GlobalDatastore(state.core, group, primary));
 };

@@ -13,11 +13,11 @@ import { AwsError, type Call, type Service } from '../service.ts';
  * must match.
  */
 export interface Pattern {
-  readonly [member: string]: readonly Wanted[] | Pattern;
+  readonly [member: string]: readonly ValueMatcher[] | Pattern;
 }
 
 /** In a `wildcard`, `*` matches any text. Only templates from earlier releases use wildcards. */
-type Wanted = string | { readonly prefix: string } | { readonly suffix: string } | { readonly wildcard: string };
+type ValueMatcher = string | { readonly prefix: string } | { readonly suffix: string } | { readonly wildcard: string };
 
 /** An `AWS::Events::Rule` on the default bus. Each matching event invokes the function. */
 interface Rule {
@@ -47,18 +47,20 @@ export interface EventsDependencies {
 const isDefaultBus = ({ EventBusName = 'default' }: PutEventsRequestEntry): boolean =>
   EventBusName.split('/').at(-1) === 'default';
 
-const isWanted = (found: unknown, wanted: Wanted): boolean => {
-  if (Array.isArray(found)) return found.some((item) => isWanted(item, wanted));
-  if (typeof wanted === 'string' || typeof found !== 'string') return found === wanted;
-  if ('wildcard' in wanted)
-    return new RegExp(`^${wanted.wildcard.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(found);
-  return 'prefix' in wanted ? found.startsWith(wanted.prefix) : found.endsWith(wanted.suffix);
+const matchesValue = (found: unknown, matcher: ValueMatcher): boolean => {
+  if (Array.isArray(found)) return found.some((item) => matchesValue(item, matcher));
+  if (typeof matcher === 'string' || typeof found !== 'string') return found === matcher;
+  if ('wildcard' in matcher)
+    return new RegExp(`^${matcher.wildcard.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(found);
+  return 'prefix' in matcher ? found.startsWith(matcher.prefix) : found.endsWith(matcher.suffix);
 };
 
-const fits = (event: unknown, pattern: Pattern): boolean =>
-  Object.entries(pattern).every(([member, wanted]) => {
+const matchesPattern = (event: unknown, pattern: Pattern): boolean =>
+  Object.entries(pattern).every(([member, matcher]) => {
     const found: unknown = Object(event)[member];
-    return Array.isArray(wanted) ? wanted.some((each) => isWanted(found, each)) : fits(found, wanted as Pattern);
+    return Array.isArray(matcher)
+      ? matcher.some((each) => matchesValue(found, each))
+      : matchesPattern(found, matcher as Pattern);
   });
 
 /**
@@ -69,12 +71,13 @@ export const createEvents = ({ clock, history, deliver }: EventsDependencies): E
   const rules = new Map<string, Rule>();
   const emit = (region: string, event: object): void => {
     for (const rule of rules.values())
-      if (rule.region === region && fits(event, rule.pattern)) deliver({ ...rule, input: rule.input ?? event });
+      if (rule.region === region && matchesPattern(event, rule.pattern))
+        deliver({ ...rule, input: rule.input ?? event });
   };
   let count = 0;
   const uuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, '0')}`;
   const put = (entry: PutEventsRequestEntry, { region, account }: Call): PutEventsResultEntry => {
-    const failure = complaint(entry);
+    const failure = validateEntry(entry);
     if (failure) return failure;
     const id = uuid();
     // If the bus does not exist, EventBridge accepts the event and returns an id, but drops the event.
@@ -110,7 +113,7 @@ export const createEvents = ({ clock, history, deliver }: EventsDependencies): E
 
 const MAX_ENTRIES = 10;
 
-const refuse = (field: string): PutEventsResultEntry => ({
+const missingFieldError = (field: string): PutEventsResultEntry => ({
   ErrorCode: 'InvalidArgument',
   ErrorMessage: `Parameter ${field} is not valid. Reason: ${field} is a required argument.`,
 });
@@ -125,10 +128,10 @@ const isJsonObject = (text: string): boolean => {
 };
 
 /** Returns the error if EventBridge would reject this individual entry. */
-const complaint = (entry: PutEventsRequestEntry): PutEventsResultEntry | undefined => {
-  if (!entry.Source) return refuse('Source');
-  if (!entry.DetailType) return refuse('DetailType');
-  if (!entry.Detail) return refuse('Detail');
+const validateEntry = (entry: PutEventsRequestEntry): PutEventsResultEntry | undefined => {
+  if (!entry.Source) return missingFieldError('Source');
+  if (!entry.DetailType) return missingFieldError('DetailType');
+  if (!entry.Detail) return missingFieldError('Detail');
   if (!isJsonObject(entry.Detail)) return { ErrorCode: 'MalformedDetail', ErrorMessage: 'Detail is malformed.' };
   if (/^aws\./.test(entry.Source))
     return { ErrorCode: 'NotAuthorizedForSourceException', ErrorMessage: 'Not authorized for the source.' };

@@ -49,11 +49,11 @@ export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRunti
       from: call.from,
       ...(call.principal.kind === 'role' && { callerRoleArn: call.principal.roleArn }),
     });
-    if (result.statusCode === 202) return { StatusCode: 202, Payload: response('') };
+    if (result.statusCode === 202) return { StatusCode: 202, Payload: toPayload('') };
     return {
       StatusCode: result.statusCode,
       ExecutedVersion: result.executedVersion,
-      Payload: response(result.payload),
+      Payload: toPayload(result.payload),
       ...(result.functionError && { FunctionError: result.functionError }),
       ...(input.LogType === 'Tail' && { LogResult: Buffer.from(result.logTail).toString('base64') }),
     };
@@ -88,7 +88,7 @@ export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRunti
 };
 
 /** Builds a payload with the `transformToString` method of SDK blobs. Only the bytes are sent on the wire. */
-const response = (text: string): InvocationResponse['Payload'] =>
+const toPayload = (text: string): InvocationResponse['Payload'] =>
   Object.assign(new Uint8Array(Buffer.from(text)), { transformToString: () => text });
 
 /**

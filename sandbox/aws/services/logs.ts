@@ -36,19 +36,21 @@ export const createLogs = ({ clock, history, account }: { clock: Clock; history:
   let count = 0;
   const ensure = (region: string, name: string): Group => {
     const arn = `arn:aws:logs:${region}:${account}:log-group:${name}`;
-    const known = groups.get(arn);
-    if (known) return known;
+    const existing = groups.get(arn);
+    if (existing) return existing;
     const group: Group = { name, arn, createdAt: clock.now(), events: [] };
     groups.set(arn, group);
     history.append({ kind: 'effect', region, name: 'logs:CreateLogGroup', detail: { group: name } });
     return group;
   };
-  const inRegion = (region: string): Group[] => [...groups.values()].filter(({ arn }) => arn.split(':')[3] === region);
+  const listGroups = (region: string): Group[] =>
+    [...groups.values()].filter(({ arn }) => arn.split(':')[3] === region);
 
   const operations: Service['operations'] = {
     FilterLogEvents: (input: FilterLogEventsCommandInput, { region }) =>
-      filterLogEvents(input, namedGroup(input, inRegion(region))),
-    DescribeLogGroups: (input: DescribeLogGroupsCommandInput, { region }) => describeLogGroups(input, inRegion(region)),
+      filterLogEvents(input, findGroup(input, listGroups(region))),
+    DescribeLogGroups: (input: DescribeLogGroupsCommandInput, { region }) =>
+      describeLogGroups(input, listGroups(region)),
   };
 
   return {
@@ -82,22 +84,22 @@ interface Group {
   events: StoredEvent[];
 }
 
-const bad = (message: string): AwsError => new AwsError('InvalidParameterException', message);
+const invalidParameter = (message: string): AwsError => new AwsError('InvalidParameterException', message);
 
-const page = <Item>(items: readonly Item[], { token, size }: { token: string | undefined; size: number }) => {
+const paginate = <Item>(items: readonly Item[], { token, size }: { token: string | undefined; size: number }) => {
   const start = token === undefined ? 0 : Number(token);
-  if (!Number.isInteger(start) || start < 0) throw bad('The specified nextToken is invalid.');
+  if (!Number.isInteger(start) || start < 0) throw invalidParameter('The specified nextToken is invalid.');
   const end = start + size;
   return { items: items.slice(start, end), ...(end < items.length && { nextToken: String(end) }) };
 };
 
 /** Finds the group that a FilterLogEvents request specifies by name or ARN. */
-const namedGroup = (input: FilterLogEventsCommandInput, groups: readonly Group[]): Group => {
+const findGroup = (input: FilterLogEventsCommandInput, groups: readonly Group[]): Group => {
   const { logGroupName, logGroupIdentifier } = input;
   if ((logGroupName === undefined) === (logGroupIdentifier === undefined))
-    throw bad('Exactly one of logGroupName and logGroupIdentifier must be specified.');
-  const wanted = logGroupName ?? logGroupIdentifier;
-  const group = groups.find(({ name, arn }) => name === wanted || arn === wanted);
+    throw invalidParameter('Exactly one of logGroupName and logGroupIdentifier must be specified.');
+  const identifier = logGroupName ?? logGroupIdentifier;
+  const group = groups.find(({ name, arn }) => name === identifier || arn === identifier);
   if (!group) throw new AwsError('ResourceNotFoundException', 'The specified log group does not exist.');
   return group;
 };
@@ -112,9 +114,9 @@ const filterLogEvents = (input: FilterLogEventsCommandInput, group: Group): Filt
     limit = 10_000,
   } = input;
   if (logStreamNames && logStreamNamePrefix !== undefined)
-    throw bad('logStreamNames and logStreamNamePrefix cannot both be specified.');
-  if (limit < 1 || limit > 10_000) throw bad('limit must be between 1 and 10000.');
-  if (startTime > endTime) throw bad('startTime must not be after endTime.');
+    throw invalidParameter('logStreamNames and logStreamNamePrefix cannot both be specified.');
+  if (limit < 1 || limit > 10_000) throw invalidParameter('limit must be between 1 and 10000.');
+  if (startTime > endTime) throw invalidParameter('startTime must not be after endTime.');
   const matches = compilePattern(input.filterPattern);
   const found = group.events.filter(
     ({ timestamp, logStreamName, message }) =>
@@ -124,7 +126,7 @@ const filterLogEvents = (input: FilterLogEventsCommandInput, group: Group): Filt
       (logStreamNamePrefix === undefined || logStreamName.startsWith(logStreamNamePrefix)) &&
       matches(message),
   );
-  const { items, ...next } = page(found, { token: input.nextToken, size: limit });
+  const { items, ...next } = paginate(found, { token: input.nextToken, size: limit });
   const events = items.map((event) => ({ ...event, ingestionTime: event.timestamp }));
   return { events, searchedLogStreams: [], ...next };
 };
@@ -134,11 +136,11 @@ const describeLogGroups = (
   groups: readonly Group[],
 ): DescribeLogGroupsResponse => {
   const { logGroupNamePrefix = '', logGroupNamePattern = '', limit = 50, nextToken } = input;
-  if (limit < 1 || limit > 50) throw bad('limit must be between 1 and 50.');
+  if (limit < 1 || limit > 50) throw invalidParameter('limit must be between 1 and 50.');
   const found = groups
     .filter(({ name }) => name.startsWith(logGroupNamePrefix) && name.includes(logGroupNamePattern))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const { items, ...next } = page(found, { token: nextToken, size: limit });
+  const { items, ...next } = paginate(found, { token: nextToken, size: limit });
   const logGroups = items.map(({ name, arn, createdAt, retentionInDays, events }) => ({
     logGroupName: name,
     creationTime: createdAt,

@@ -14,11 +14,11 @@ import type {
   ResourceRecordSet,
 } from '@aws-sdk/client-route-53';
 import type { History } from '../../history.ts';
-import { type Call, causeOf, type Service } from '../service.ts';
+import { type Call, describeEffectCause, type Service } from '../service.ts';
 import { Changes } from './route53/changes.ts';
 import { type HealthCheckDependencies, type HealthCheckSpec, HealthChecks } from './route53/health-checks.ts';
-import { compareSets, normaliseName, noSuchZone, priorRequest, valuesOf } from './route53/record-set.ts';
-import { type WellFormedChange, wellFormed } from './route53/request.ts';
+import { compareSets, getRecordValues, normaliseName, noSuchZone, priorRequest } from './route53/record-set.ts';
+import { parseChangeBatch, type WellFormedChange } from './route53/request.ts';
 import { listSets, listZones, type PublishedZone, Zone, type ZoneProperties } from './route53/zone.ts';
 
 export type { Route53Delays } from './route53/changes.ts';
@@ -50,7 +50,7 @@ export const createRoute53 = (dependencies: HealthCheckDependencies): Route53 =>
   const zones = new Map<string, Zone>();
   const changes = new Changes(dependencies);
   const checks = new HealthChecks(dependencies);
-  const zoneOf = (id = ''): Zone => {
+  const getZone = (id = ''): Zone => {
     const bare = id.replace(/^\/?hostedzone\//, '');
     const zone = zones.get(bare);
     if (!zone) throw noSuchZone(bare);
@@ -61,28 +61,30 @@ export const createRoute53 = (dependencies: HealthCheckDependencies): Route53 =>
     delays,
     operations: {
       ListHostedZones: (request: ListHostedZonesRequest) => listZones([...zones.values()], request),
-      GetHostedZone: ({ Id }: GetHostedZoneRequest) => describeZone(zoneOf(Id)),
+      GetHostedZone: ({ Id }: GetHostedZoneRequest) => describeZone(getZone(Id)),
       ListResourceRecordSets: (request: ListResourceRecordSetsRequest) =>
-        listSets(zoneOf(request.HostedZoneId), request),
+        listSets(getZone(request.HostedZoneId), request),
       ListResourceRecordSetProtections: (request: ListResourceRecordSetProtectionsRequest) =>
-        listProtections(zoneOf(request.HostedZoneId), request),
+        listProtections(getZone(request.HostedZoneId), request),
       CreateResourceRecordSetProtections: (request: CreateResourceRecordSetProtectionsRequest) => {
-        zoneOf(request.HostedZoneId).protect(request.Protections ?? []);
+        getZone(request.HostedZoneId).protect(request.Protections ?? []);
         return {};
       },
       DeleteResourceRecordSetProtections: (request: DeleteResourceRecordSetProtectionsRequest) => {
-        zoneOf(request.HostedZoneId).unprotect(request.Protections ?? []);
+        getZone(request.HostedZoneId).unprotect(request.Protections ?? []);
         return {};
       },
       ChangeResourceRecordSets: (request: ChangeResourceRecordSetsRequest, call: Call) =>
-        changeSets({ zone: zoneOf(request.HostedZoneId), changes, history, call }, request),
+        changeSets({ zone: getZone(request.HostedZoneId), changes, history, call }, request),
       GetChange: ({ Id = '' }: GetChangeRequest): GetChangeResponse => ({ ChangeInfo: changes.get(Id) }),
     },
     createZone: (properties) => {
       zones.set(properties.id, new Zone(properties));
     },
     ensureRecords: (zone, sets) =>
-      zoneOf(zone).change(wellFormed(sets.map((ResourceRecordSet) => ({ Action: 'UPSERT', ResourceRecordSet }))))(),
+      getZone(zone).change(
+        parseChangeBatch(sets.map((ResourceRecordSet) => ({ Action: 'UPSERT', ResourceRecordSet }))),
+      )(),
     ensureHealthCheck: (spec) => checks.ensure(spec),
     published: () =>
       [...zones.values()]
@@ -95,13 +97,13 @@ const changeSets = (
   { zone, changes, history, call }: { zone: Zone; changes: Changes; history: History; call: Call },
   { ChangeBatch }: ChangeResourceRecordSetsRequest,
 ): ChangeResourceRecordSetsResponse => {
-  const wanted = wellFormed(ChangeBatch?.Changes ?? []);
+  const requested = parseChangeBatch(ChangeBatch?.Changes ?? []);
   if (zone.busy) throw priorRequest();
-  const names = new Set(wanted.map(({ set }) => set.Name));
+  const names = new Set(requested.map(({ set }) => set.Name));
   const before = zone.list().filter(({ Name }) => names.has(Name));
-  const publish = zone.change(wanted);
-  const changed = { changes: wanted.map(compact), before: before.map(compactSet) };
-  const detail = { zone: zone.id, ...changed, ...causeOf(call) };
+  const publish = zone.change(requested);
+  const changed = { changes: requested.map(compact), before: before.map(compactSet) };
+  const detail = { zone: zone.id, ...changed, ...describeEffectCause(call) };
   history.append({ kind: 'effect', region: 'us-east-1', name: 'route53:ChangeResourceRecordSets', detail });
   return { ChangeInfo: changes.begin(zone, publish, ChangeBatch?.Comment) };
 };
@@ -113,7 +115,7 @@ const compactSet = (set: WellFormedChange['set']) => ({
   type: set.Type,
   ...(set.SetIdentifier !== undefined && { identifier: set.SetIdentifier, weight: set.Weight }),
   ttl: set.TTL,
-  values: valuesOf(set),
+  values: getRecordValues(set),
 });
 
 const describeZone = (zone: Zone): GetHostedZoneResponse => ({

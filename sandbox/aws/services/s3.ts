@@ -1,15 +1,15 @@
 import type { Service } from '../service.ts';
 import { type AnonymousReads, anonymousReads } from './s3/anonymous.ts';
 import { type BucketSpec, Buckets, type S3Options } from './s3/buckets.ts';
-import type { Content } from './s3/content.ts';
+import type { ObjectContent } from './s3/content.ts';
 import { getBucketLocation, listBuckets, listObjects } from './s3/list.ts';
 import { deleteObject, getObject, headObject, putObject } from './s3/objects.ts';
-import { allowsService, bucketPolicyOf } from './s3/policy.ts';
+import { allowsService, parseBucketPolicy } from './s3/policy.ts';
 
 export type { S3Delays } from './s3/buckets.ts';
-export { type Content, contentOf, contentOfFile } from './s3/content.ts';
+export { contentFromBytes, contentFromFile, type ObjectContent } from './s3/content.ts';
 
-interface Place {
+interface ObjectLocation {
   readonly bucket: string;
   readonly key: string;
 }
@@ -25,17 +25,17 @@ export interface S3 {
   readonly setBucketPolicy: (bucket: string, document: unknown) => void;
   readonly regionOf: (bucket: string) => string | undefined;
   /** Returns the actions, out of those given, that the bucket policy does not allow for a service principal. */
-  readonly refused: (place: Place, service: string, actions: readonly string[]) => readonly string[];
+  readonly refused: (place: ObjectLocation, service: string, actions: readonly string[]) => readonly string[];
   /** The current content, or undefined if there is no object. */
-  readonly read: (place: Place) => Content | undefined;
-  readonly write: (place: Place, content: Content) => void;
+  readonly read: (place: ObjectLocation) => ObjectContent | undefined;
+  readonly write: (place: ObjectLocation, content: ObjectContent) => void;
   /** Backdates the objects whose keys start with this key. */
-  readonly backdate: (place: Place, ms: number) => void;
+  readonly backdate: (place: ObjectLocation, ms: number) => void;
 }
 
 export const createS3 = (options: S3Options): S3 => {
   const buckets = new Buckets(options);
-  const bucketOf = (name: string) => {
+  const getBucket = (name: string) => {
     const bucket = buckets.find(name);
     if (!bucket) throw new RangeError(`no bucket named ${name}`);
     return bucket;
@@ -57,16 +57,16 @@ export const createS3 = (options: S3Options): S3 => {
     anonymous: anonymousReads(buckets, options),
     ensureBucket: (spec) => buckets.set(spec.name, spec),
     setBucketPolicy: (name, document) =>
-      buckets.set(name, { region: bucketOf(name).region, policy: bucketPolicyOf(document) }),
+      buckets.set(name, { region: getBucket(name).region, policy: parseBucketPolicy(document) }),
     regionOf: (name) => buckets.find(name)?.region,
     refused: ({ bucket, key }, service, actions) => {
       const arn = `arn:aws:s3:::${bucket}`;
-      const resourceOf = (action: string): string => (/Object$|Parts$/.test(action) ? `${arn}/${key}` : arn);
-      const { policy } = bucketOf(bucket);
-      return actions.filter((action) => !allowsService(policy, service, { action, resource: resourceOf(action) }));
+      const getResourceArn = (action: string): string => (/Object$|Parts$/.test(action) ? `${arn}/${key}` : arn);
+      const { policy } = getBucket(bucket);
+      return actions.filter((action) => !allowsService(policy, service, { action, resource: getResourceArn(action) }));
     },
-    read: ({ bucket, key }) => buckets.latest(bucketOf(bucket), key)?.content,
-    write: ({ bucket, key }, content) => void buckets.write(bucketOf(bucket), key, { content }),
-    backdate: ({ bucket, key }, ms) => buckets.backdate(bucketOf(bucket), key, ms),
+    read: ({ bucket, key }) => buckets.latest(getBucket(bucket), key)?.content,
+    write: ({ bucket, key }, content) => void buckets.write(getBucket(bucket), key, { content }),
+    backdate: ({ bucket, key }, ms) => buckets.backdate(getBucket(bucket), key, ms),
   };
 };

@@ -23,8 +23,8 @@ export const createSecretsManager = ({ clock, account }: { clock: Clock; account
   const regions = new Map<string, Map<string, Secret>>();
   const getSecretValue = (request: GetSecretValueRequest, { region }: Call): GetSecretValueResponse => {
     const { SecretId = '', VersionId, VersionStage = 'AWSCURRENT' } = request;
-    const known = [...(regions.get(region)?.values() ?? [])];
-    const secret = known.find(({ name, arn }) => [name, arn, arn.slice(0, -7)].includes(SecretId));
+    const regionSecrets = [...(regions.get(region)?.values() ?? [])];
+    const secret = regionSecrets.find(({ name, arn }) => [name, arn, arn.slice(0, -7)].includes(SecretId));
     if (!secret) throw notFound("Secrets Manager can't find the specified secret.");
     if (VersionId !== undefined && VersionId !== secret.versionId)
       throw notFound(`Secrets Manager can't find the specified secret value for VersionId: ${VersionId}`);

@@ -1,7 +1,7 @@
 import type { History } from '../../history.ts';
 import type { Service } from '../service.ts';
 import { createOperations, createTopics } from './sns/operations.ts';
-import { allowsPublication, type Content, checkSubject, defaultPolicy, type Topic } from './sns/publication.ts';
+import { allowsPublication, checkSubject, defaultPolicy, type MessageContent, type Topic } from './sns/publication.ts';
 
 /**
  * Simulates Amazon SNS topics and their policies. Each accepted message becomes a `page` entry in the history. Messages
@@ -12,7 +12,7 @@ export const createSns = ({ history, account }: SnsDependencies): Sns => {
   const uuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, '0')}`;
   const { find, all, ...changes } = createTopics({ history, account, uuid });
 
-  const accept = (topic: Topic, content: Content): string => {
+  const accept = (topic: Topic, content: MessageContent): string => {
     const { arn, name, region } = topic;
     const messageId = uuid();
     const kind = /\bfailover-(pager|chat)$/.test(name) ? 'notice' : 'page';
@@ -20,9 +20,9 @@ export const createSns = ({ history, account }: SnsDependencies): Sns => {
     return messageId;
   };
 
-  const mayPublish = (right: PublicationRight): boolean => {
-    const topic = find(right.topicArn);
-    return topic !== undefined && allowsPublication(topic.policy ?? defaultPolicy(topic.arn, account), right);
+  const mayPublish = (permission: PublishPermission): boolean => {
+    const topic = find(permission.topicArn);
+    return topic !== undefined && allowsPublication(topic.policy ?? defaultPolicy(topic.arn, account), permission);
   };
 
   const publishFromService = (publication: ServicePublication): boolean => {
@@ -59,7 +59,7 @@ interface ServicePublication {
   readonly sourceAccount: string;
 }
 
-export type PublicationRight = Pick<
+export type PublishPermission = Pick<
   ServicePublication,
   'topicArn' | 'servicePrincipal' | 'sourceArn' | 'sourceAccount'
 >;
@@ -76,7 +76,7 @@ export interface Sns {
    */
   readonly subscribe: (topicArn: string, subscription: { protocol: string; endpoint: string }) => string;
   /** Whether the topic policy allows this service to publish for this source. */
-  readonly mayPublish: (right: PublicationRight) => boolean;
+  readonly mayPublish: (permission: PublishPermission) => boolean;
   /**
    * Publishes on behalf of a service if the topic policy allows it. Otherwise, records the failure in the history and
    * returns false.

@@ -62,7 +62,7 @@ interface Message {
 }
 
 /** https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html */
-const polling = ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes'];
+const pollingActions = ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes'];
 const pollAgainMs = 5_000;
 
 /** Simulates the parts of SQS that act as a timer for a function: delayed messages and their delivery to Lambda. */
@@ -73,8 +73,8 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
   const cancels = new Set<() => void>();
   let count = 0;
 
-  const deniedTo = ({ roleArn, queueArn }: Mapping): string | undefined =>
-    polling.find((action) => !authorize({ kind: 'role', roleArn }, { action, resources: [queueArn] }).allowed);
+  const findDeniedAction = ({ roleArn, queueArn }: Mapping): string | undefined =>
+    pollingActions.find((action) => !authorize({ kind: 'role', roleArn }, { action, resources: [queueArn] }).allowed);
 
   const deliverAfter = (waitMs: number, message: Message): void => {
     if (queues.get(message.queue.arn) !== message.queue) return;
@@ -90,9 +90,9 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
     const receivedAt = clock.now();
     if (receivedAt - message.sentAt > retentionMs) return;
     const mapping = mappings.get(arn);
-    if (!mapping || network.isDark(region) || behaviour.stalled.has(region) || deniedTo(mapping))
+    if (!mapping || network.isUnreachable(region) || behaviour.stalled.has(region) || findDeniedAction(mapping))
       return deliverAfter(pollAgainMs, message);
-    const request = { functionName: mapping.functionArn, region, from: region, payload: eventOf(message) };
+    const request = { functionName: mapping.functionArn, region, from: region, payload: buildSqsEvent(message) };
     const result = await lambda.invoke({ ...request, invocationType: 'RequestResponse' }).catch(() => undefined);
     if (!result || result.functionError) deliverAfter(Math.max(0, receivedAt + visibilityMs - clock.now()), message);
   };
@@ -116,7 +116,7 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
     behaviour,
     putQueue: (queue) => void queues.set(queue.arn, queue),
     putMapping: (mapping) => {
-      const denied = deniedTo(mapping);
+      const denied = findDeniedAction(mapping);
       if (denied) throw new Error(`the function's role is not allowed to call ${denied} on the queue`);
       if ((queues.get(mapping.queueArn)?.visibilityMs ?? 0) < mapping.timeoutMs)
         throw new Error('the queue visibility timeout is less than the function timeout');
@@ -134,7 +134,7 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
 };
 
 /** https://docs.aws.amazon.com/lambda/latest/dg/with-sqs.html#example-standard-queue-message-event */
-const eventOf = ({ queue, messageId, body }: Message): string =>
+const buildSqsEvent = ({ queue, messageId, body }: Message): string =>
   JSON.stringify({
     Records: [{ messageId, body, eventSource: 'aws:sqs', eventSourceARN: queue.arn, awsRegion: queue.region }],
   });

@@ -14,7 +14,7 @@ import type {
   PutParameterResult,
 } from '@aws-sdk/client-ssm';
 import { AwsError, type Call, type Service } from '../service.ts';
-import { constraint, isUnder, notFound, refuseBadPath } from './ssm/put.ts';
+import { constraint, isUnder, notFound, validateParameterPath } from './ssm/put.ts';
 import { ParameterStore, type SsmDependencies, toHistory, toMetadata, toParameter } from './ssm/store.ts';
 import { currentVersion, type StoredParameter, type Version } from './ssm/versions.ts';
 
@@ -53,7 +53,7 @@ export const createSsm = (dependencies: SsmDependencies): Ssm => {
       GetParameter: ({ Name = '', WithDecryption = false }: GetParameterRequest, { region }: Call) =>
         getParameter(store.find(Name, { region, decrypt: WithDecryption })),
       GetParameterHistory: (request: GetParameterHistoryRequest, { region }: Call) =>
-        historyOf(store.list(region), request),
+        getParameterHistory(store.list(region), request),
       GetParameters: (request: GetParametersRequest, { region }: Call) => getParameters(store, request, region),
       GetParametersByPath: (request: GetParametersByPathRequest, { region }: Call) =>
         getByPath(store.list(region), request),
@@ -74,12 +74,15 @@ const getParameter = (found: GetParameterResult['Parameter']): GetParameterResul
 };
 
 /** Returns the retained versions, oldest first. */
-const historyOf = (all: readonly StoredParameter[], request: GetParameterHistoryRequest): GetParameterHistoryResult => {
+const getParameterHistory = (
+  all: readonly StoredParameter[],
+  request: GetParameterHistoryRequest,
+): GetParameterHistoryResult => {
   const found = all.find(({ name }) => name === request.Name);
   if (!found) throw notFound();
   const decrypt = request.WithDecryption ?? false;
   const nameOf = ({ number }: Version): string => String(number).padStart(12, '0');
-  const { items, ...next } = page(found.versions, { ...paging(request, 50), nameOf });
+  const { items, ...next } = paginate(found.versions, { ...paging(request, 50), nameOf });
   return { Parameters: items.map((version) => toHistory(found, version, { decrypt })), ...next };
 };
 
@@ -87,7 +90,7 @@ const historyOf = (all: readonly StoredParameter[], request: GetParameterHistory
 const getParameters = (store: ParameterStore, request: GetParametersRequest, region: string): GetParametersResult => {
   const { Names: names = [], WithDecryption: decrypt = false } = request;
   if (names.length > 10) throw constraint('names', `[${names.join(', ')}]`, 'have length less than or equal to 10');
-  const found = names.map((name) => lenient(() => store.find(name, { region, decrypt })));
+  const found = names.map((name) => tryRead(() => store.find(name, { region, decrypt })));
   return {
     Parameters: found.filter((each) => each !== undefined),
     InvalidParameters: names.filter((_, index) => found[index] === undefined),
@@ -96,20 +99,20 @@ const getParameters = (store: ParameterStore, request: GetParametersRequest, reg
 
 const getByPath = (all: readonly StoredParameter[], request: GetParametersByPathRequest): GetParametersByPathResult => {
   const { Path: path = '', Recursive: recursive = false, WithDecryption: decrypt = false } = request;
-  refuseBadPath(path);
-  refuseFilters(request);
-  const under = all.filter((each) => isUnder(each.name, { path, recursive }));
-  const { items, ...next } = page(under, paging(request, 10));
+  validateParameterPath(path);
+  rejectFilters(request);
+  const matching = all.filter((each) => isUnder(each.name, { path, recursive }));
+  const { items, ...next } = paginate(matching, paging(request, 10));
   return { Parameters: items.map((each) => toParameter(each, currentVersion(each), { decrypt })), ...next };
 };
 
 const describe = (all: readonly StoredParameter[], request: DescribeParametersRequest): DescribeParametersResult => {
-  refuseFilters(request);
-  const { items, ...next } = page(all, paging(request, 50));
+  rejectFilters(request);
+  const { items, ...next } = paginate(all, paging(request, 50));
   return { Parameters: items.map(toMetadata), ...next };
 };
 
-const refuseFilters = ({ ParameterFilters, Filters }: DescribeParametersRequest): void => {
+const rejectFilters = ({ ParameterFilters, Filters }: DescribeParametersRequest): void => {
   if (ParameterFilters?.length || Filters?.length)
     throw new AwsError('InvalidFilterKey', 'The sandbox does not filter parameters.');
 };
@@ -121,7 +124,7 @@ const paging = (request: { MaxResults?: number | undefined; NextToken?: string |
   token: request.NextToken,
 });
 
-const lenient = <T>(read: () => T): T | undefined => {
+const tryRead = <T>(read: () => T): T | undefined => {
   try {
     return read();
   } catch {
@@ -133,7 +136,7 @@ const lenient = <T>(read: () => T): T | undefined => {
  * Returns one page of a list that is sorted by name. The token identifies the last item returned, so items can be added
  * or deleted between pages.
  */
-const page = <T>(
+const paginate = <T>(
   items: readonly T[],
   {
     nameOf,
@@ -145,18 +148,18 @@ const page = <T>(
   const limit = size ?? max;
   if (limit < 1) throw constraint('maxResults', limit, 'have value greater than or equal to 1');
   if (limit > max) throw constraint('maxResults', limit, `have value less than or equal to ${max}`);
-  const after = token === undefined ? '' : decoded(token);
+  const after = token === undefined ? '' : decodeToken(token);
   const rest = items.filter((item) => nameOf(item) > after);
-  const shown = rest.slice(0, limit);
-  const last = shown.at(-1);
+  const pageItems = rest.slice(0, limit);
+  const last = pageItems.at(-1);
   return last !== undefined && rest.length > limit
-    ? { items: shown, NextToken: encoded(nameOf(last)) }
-    : { items: shown };
+    ? { items: pageItems, NextToken: encodeToken(nameOf(last)) }
+    : { items: pageItems };
 };
 
 const PREFIX = 'after ';
-const encoded = (name: string): string => Buffer.from(PREFIX + name).toString('base64');
-const decoded = (token: string): string => {
+const encodeToken = (name: string): string => Buffer.from(PREFIX + name).toString('base64');
+const decodeToken = (token: string): string => {
   const text = Buffer.from(token, 'base64').toString();
   if (!text.startsWith(PREFIX)) throw new AwsError('InvalidNextToken', "The specified token isn't valid.");
   return text.slice(PREFIX.length);

@@ -12,11 +12,11 @@ import type {
   StartExecutionInput,
   StopExecutionInput,
 } from '@aws-sdk/client-sfn';
-import { type Outcome, TaskTokens } from '../../workflow.ts';
+import { type ExecutionOutcome, TaskTokens } from '../../workflow.ts';
 import type { Call, Operation, Service } from '../service.ts';
 import { Executions } from './states/executions.ts';
 import { type MachineSpec, Machines, type StatesDependencies } from './states/machines.ts';
-import { describeExecution, describeMachine, listExecution, pageOf, withoutData } from './states/views.ts';
+import { describeExecution, describeMachine, listExecution, paginateStatesApi, withoutData } from './states/views.ts';
 
 export type { StatesDependencies } from './states/machines.ts';
 
@@ -27,7 +27,7 @@ export interface States {
   /** Deletes a state machine. Its executions run to completion. */
   readonly deleteStateMachine: (arn: string) => void;
   /** Resolves with an execution's outcome once it has ended. Throws if no execution has that ARN. */
-  readonly settled: (executionArn: string) => Promise<Outcome>;
+  readonly settled: (executionArn: string) => Promise<ExecutionOutcome>;
   /**
    * Returns the ARN of the state machine whose execution is waiting for this token. IAM authorises SendTask… against
    * this ARN.
@@ -43,11 +43,11 @@ export const createStates = (dependencies: StatesDependencies): States => {
   const executions = new Executions(dependencies);
   const tokens = new Map<string, TaskTokens>();
   const tokensOf = (region: string): TaskTokens => {
-    const known = tokens.get(region) ?? new TaskTokens(dependencies.random);
-    tokens.set(region, known);
-    return known;
+    const regionTokens = tokens.get(region) ?? new TaskTokens(dependencies.random);
+    tokens.set(region, regionTokens);
+    return regionTokens;
   };
-  const parts: Parts = { ...dependencies, machines, executions, tokensOf };
+  const parts: OperationDependencies = { ...dependencies, machines, executions, tokensOf };
 
   return {
     service: {
@@ -59,7 +59,7 @@ export const createStates = (dependencies: StatesDependencies): States => {
     deleteStateMachine: (arn) => machines.remove(arn),
     settled: (arn) => executions.get(arn, arn.split(':')[3] ?? '').run.settled,
     stateMachineOf: (token) =>
-      [...tokens.values()].map((known) => known.stateMachineOf(token)).find((arn) => arn !== undefined),
+      [...tokens.values()].map((regionTokens) => regionTokens.stateMachineOf(token)).find((arn) => arn !== undefined),
     stop: async () => {
       const running = executions.running();
       for (const { run } of running) run.abort({ error: 'Sandbox.Stopped', cause: 'the sandbox went down' });
@@ -68,15 +68,15 @@ export const createStates = (dependencies: StatesDependencies): States => {
   };
 };
 
-interface Parts extends StatesDependencies {
+interface OperationDependencies extends StatesDependencies {
   readonly machines: Machines;
   readonly executions: Executions;
   readonly tokensOf: (region: string) => TaskTokens;
 }
 
-const machineOperations = ({ machines, executions }: Parts): Record<string, Operation> => ({
+const machineOperations = ({ machines, executions }: OperationDependencies): Record<string, Operation> => ({
   ListStateMachines: (input: ListStateMachinesInput, { region }: Call) => {
-    const { items, nextToken } = pageOf(machines.list(region), input);
+    const { items, nextToken } = paginateStatesApi(machines.list(region), input);
     const stateMachines = items.map(({ arn, name, createdAt }) => ({
       stateMachineArn: arn,
       name,
@@ -97,7 +97,13 @@ const machineOperations = ({ machines, executions }: Parts): Record<string, Oper
   },
 });
 
-const executionOperations = ({ machines, executions, tokensOf, random, clock }: Parts): Record<string, Operation> => ({
+const executionOperations = ({
+  machines,
+  executions,
+  tokensOf,
+  random,
+  clock,
+}: OperationDependencies): Record<string, Operation> => ({
   StartExecution: ({ stateMachineArn = '', name, input = '{}' }: StartExecutionInput, { region }: Call) => {
     const machine = machines.get(stateMachineArn, region);
     const started = executions.start(machine, { name: name ?? uuid(random), input }, tokensOf(region));
@@ -116,7 +122,7 @@ const executionOperations = ({ machines, executions, tokensOf, random, clock }: 
     describeExecution(executions.get(executionArn, region), clock.now()),
   ListExecutions: (input: ListExecutionsInput, { region }: Call) => {
     const all = executions.of(machines.get(input.stateMachineArn ?? '', region)).map(listExecution);
-    const { items, nextToken } = pageOf(
+    const { items, nextToken } = paginateStatesApi(
       all.filter(({ status }) => input.statusFilter === undefined || status === input.statusFilter),
       input,
     );
@@ -124,12 +130,12 @@ const executionOperations = ({ machines, executions, tokensOf, random, clock }: 
   },
   GetExecutionHistory: (input: GetExecutionHistoryInput, { region }: Call) => {
     const { events } = executions.get(input.executionArn ?? '', region).run.log;
-    const { items, nextToken } = pageOf(input.reverseOrder ? events.toReversed() : events, input);
+    const { items, nextToken } = paginateStatesApi(input.reverseOrder ? events.toReversed() : events, input);
     return { events: input.includeExecutionData === false ? items.map(withoutData) : items, nextToken };
   },
 });
 
-const taskOperations = ({ tokensOf }: Parts): Record<string, Operation> => ({
+const taskOperations = ({ tokensOf }: OperationDependencies): Record<string, Operation> => ({
   SendTaskSuccess: ({ taskToken = '', output = '' }: SendTaskSuccessInput, { region }: Call) => {
     tokensOf(region).succeed(taskToken, output);
     return {};

@@ -1,15 +1,15 @@
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { isNamed } from '../../faults.ts';
+import { matchesHandlerName } from '../../faults.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 
 /** Memoises a derivation per record, so that checkers can share it. The derivation must be pure. */
 export const memo = <T>(derive: (record: RunRecord) => T): ((record: RunRecord) => T) => {
-  const known = new WeakMap<RunRecord, { readonly derived: T }>();
+  const cache = new WeakMap<RunRecord, { readonly derived: T }>();
   return (record) => {
-    const found = known.get(record) ?? { derived: derive(record) };
-    known.set(record, found);
+    const found = cache.get(record) ?? { derived: derive(record) };
+    cache.set(record, found);
     return found.derived;
   };
 };
@@ -18,25 +18,27 @@ const byKind = memo(({ entries }) => Map.groupBy(entries, ({ kind }) => kind));
 const byName = memo(
   (record) => new Map([...byKind(record)].map(([kind, entries]) => [kind, Map.groupBy(entries, ({ name }) => name)])),
 );
-const byInvocation = memo((record) => Map.groupBy(entriesOf(record, 'call'), (call) => text(call, 'invocation')));
+const byInvocation = memo((record) =>
+  Map.groupBy(getEntries(record, 'call'), (call) => detailText(call, 'invocation')),
+);
 
 /** Lists the entries of one kind, oldest first, optionally filtered by `name`. */
-export const entriesOf = (record: RunRecord, kind: Entry['kind'], name?: string): readonly Entry[] =>
+export const getEntries = (record: RunRecord, kind: Entry['kind'], name?: string): readonly Entry[] =>
   (name === undefined ? byKind(record).get(kind) : byName(record).get(kind)?.get(name)) ?? [];
 
 /** Lists the calls that one function invocation made, in order. */
-export const callsOf = (record: RunRecord, invocation: string): readonly Entry[] =>
+export const getInvocationCalls = (record: RunRecord, invocation: string): readonly Entry[] =>
   byInvocation(record).get(invocation) ?? [];
 
 /** Returns a detail member as a string, or an empty string if it is absent. */
-export const text = (entry: Entry, member: string): string => String(entry.detail?.[member] ?? '');
+export const detailText = (entry: Entry, member: string): string => String(entry.detail?.[member] ?? '');
 
 /** Returns the value if it is an object, or else an empty object. */
-export const object = (value: unknown): Readonly<Record<string, unknown>> =>
+export const asObject = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
 
 /** Parses JSON. Returns undefined if the text is invalid. */
-export const json = (value: string): unknown => {
+export const parseJsonOrUndefined = (value: string): unknown => {
   try {
     return JSON.parse(value);
   } catch {
@@ -45,61 +47,64 @@ export const json = (value: string): unknown => {
 };
 
 /** Formats a time as seconds since the start of the run. */
-export const clock = ({ truth: { startedAt } }: RunRecord, at: number): string =>
+export const formatRunTime = ({ truth: { startedAt } }: RunRecord, at: number): string =>
   `${((at - startedAt) / 1000).toFixed(1)} s`;
 
 /** Whether a role in the deployed stacks caused an entry, as opposed to an operator or another tool. */
-export const isOurs = (entry: Entry): boolean => !/^(administrator)?$/.test(text(entry, 'principal'));
+export const isFromProduct = (entry: Entry): boolean => !/^(administrator)?$/.test(detailText(entry, 'principal'));
 
 /** Whether a handler's function made a call. The role is not enough, because functions can share a role. */
-export const isBy = (call: Entry, handler: string): boolean => isNamed(text(call, 'function'), handler);
+export const isCalledBy = (call: Entry, handler: string): boolean =>
+  matchesHandlerName(detailText(call, 'function'), handler);
 
 /** Lists a function's invocations that ended without an error. */
-export const endedWell = (record: RunRecord, handler: string): readonly Entry[] =>
-  entriesOf(record, 'function').filter(
-    (entry) => entry.name.includes(handler) && text(entry, 'phase') === 'end' && text(entry, 'functionError') === '',
+export const listSuccessfulInvocations = (record: RunRecord, handler: string): readonly Entry[] =>
+  getEntries(record, 'function').filter(
+    (entry) =>
+      entry.name.includes(handler) && detailText(entry, 'phase') === 'end' && detailText(entry, 'functionError') === '',
   );
 
-const turns = memo((record) => endedWell(record, 'Reconcile'));
+const listPasses = memo((record) => listSuccessfulInvocations(record, 'Reconcile'));
 
 /** Counts the successful `Reconcile` passes in a Region within a time range. */
-export const turnsBetween = (
+export const countReconcilePasses = (
   record: RunRecord,
   region: string,
   { from, to }: { readonly from: number; readonly to: number },
-): number => turns(record).filter((entry) => entry.region === region && entry.at >= from && entry.at <= to).length;
+): number => listPasses(record).filter((entry) => entry.region === region && entry.at >= from && entry.at <= to).length;
 
 /** A configured datastore. */
-export interface Named {
+export interface DatastoreEntry {
   readonly name: string;
   readonly datastore: Datastore;
 }
-type Configured = Pick<RunRecord, 'config'>;
+type HasConfig = Pick<RunRecord, 'config'>;
 
-export const datastoresOf = ({ config }: Configured): readonly Named[] =>
+export const listDatastoreEntries = ({ config }: HasConfig): readonly DatastoreEntry[] =>
   Object.entries(config.datastores).map(([name, datastore]) => ({ name, datastore }));
 
 /** Finds the datastore with this Global Datastore id. */
-export const byGroup = (record: Configured, group: string): Named | undefined =>
-  datastoresOf(record).find(({ datastore }) => datastore.globalReplicationGroupId === group);
+export const findDatastoreByGroupId = (record: HasConfig, group: string): DatastoreEntry | undefined =>
+  listDatastoreEntries(record).find(({ datastore }) => datastore.globalReplicationGroupId === group);
 
 /** Finds the Region of the member cluster with this id. If two Regions use the same id, prefers `near`. */
-export const regionOfCluster = ({ datastore }: Named, cluster: string, near = ''): string | undefined =>
+export const findClusterRegion = ({ datastore }: DatastoreEntry, cluster: string, near = ''): string | undefined =>
   datastore.replicationGroups[near] === cluster
     ? near
     : Object.entries(datastore.replicationGroups).find(([, id]) => id === cluster)?.[0];
 
-export const memberRegions = ({ datastore }: Named): readonly string[] => Object.keys(datastore.replicationGroups);
+export const memberRegions = ({ datastore }: DatastoreEntry): readonly string[] =>
+  Object.keys(datastore.replicationGroups);
 
 /** Finds the datastore that publishes its endpoint in this parameter. */
-export const byParameter = (record: Configured, parameter: string): Named | undefined =>
-  datastoresOf(record).find(({ name }) => names.endpointParameter(name) === parameter);
+export const findDatastoreByParameter = (record: HasConfig, parameter: string): DatastoreEntry | undefined =>
+  listDatastoreEntries(record).find(({ name }) => names.endpointParameter(name) === parameter);
 
 /** Returns the names of the DNS record and its epoch TXT record, or undefined if the datastore does not use DNS. */
 export const recordNames = ({
   datastore: { dns },
 }: {
-  datastore: Pick<Named['datastore'], 'dns'>;
+  datastore: Pick<DatastoreEntry['datastore'], 'dns'>;
 }): { zone: string; cname: string; txt: string } | undefined =>
   dns === 'none' ? undefined : { zone: dns.zone, cname: dns.record, txt: names.epochRecord(dns.record) };
 

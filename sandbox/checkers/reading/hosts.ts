@@ -1,29 +1,29 @@
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { endpointNames } from '../../aws/services/elasticache/names.ts';
-import { type Layout, layoutAt, layoutOfCache } from '../../world/layouts.ts';
-import type { MemberHosts, RunRecord, Truth } from '../checker.ts';
+import { getBackupCacheLayout, getClusterLayout, type Layout } from '../../world/layouts.ts';
+import type { GroundTruth, MemberHosts, RunRecord } from '../checker.ts';
 import { bareName } from './entries.ts';
 
 /** A configured cluster and all of its hosts. */
-export interface Hosted {
+export interface ClusterHosts {
   readonly region: string;
   readonly isSpare: boolean;
   readonly hosts: readonly string[];
 }
 
 /** Lists the clusters of a datastore or cache. */
-export const hostedFor = ({ config, truth }: RunRecord, name: string): readonly Hosted[] => [
-  ...hosted(truth.hosts[name], false),
-  ...hosted(truth.spares?.[name], true),
-  ...hosted(successorOf(config.backups?.[name]), false),
+export const listClusterHosts = ({ config, truth }: RunRecord, name: string): readonly ClusterHosts[] => [
+  ...toClusterHosts(truth.hosts[name], false),
+  ...toClusterHosts(truth.spares?.[name], true),
+  ...toClusterHosts(getReplacementHosts(config.backups?.[name]), false),
 ];
 
 /**
  * The replication group that a restore creates under the id of a deleted standalone node. Its hosts differ from the
  * node's.
  */
-const successorOf = (cache: BackedUpCache | undefined): Record<string, MemberHosts> | undefined => {
+const getReplacementHosts = (cache: BackedUpCache | undefined): Record<string, MemberHosts> | undefined => {
   if (cache?.kind !== 'node') return undefined;
   const { home: region, replicationGroups, access } = cache;
   const { nodes: _, ...hosts } = endpointNames({ region, id: replicationGroups[region] ?? '', tls: access.tls });
@@ -31,17 +31,17 @@ const successorOf = (cache: BackedUpCache | undefined): Record<string, MemberHos
 };
 
 /** Returns the endpoints that ElastiCache assigns to a configuration's spare clusters. */
-export const sparesOf = (config: Config, layout?: Layout): Truth['hosts'] =>
+export const getSpareHosts = (config: Config, layout?: Layout): GroundTruth['hosts'] =>
   Object.fromEntries(
     Object.entries(config.backups ?? {}).map(([name, cache]) => {
-      const ofGroups = layout ?? layoutOfCache(config, cache);
+      const groupLayout = layout ?? getBackupCacheLayout(config, cache);
       const spares = Object.entries(cache.restore).flatMap(([region, { spare: id }]) => {
         if (id === undefined) return [];
         const { nodes: _, ...hosts } = endpointNames({
           region,
           id,
           tls: cache.access.tls,
-          ...layoutAt(config, { region, id }, ofGroups),
+          ...getClusterLayout(config, { region, id }, groupLayout),
         });
         return [[region, hosts] as const];
       });
@@ -49,11 +49,14 @@ export const sparesOf = (config: Config, layout?: Layout): Truth['hosts'] =>
     }),
   );
 
-const hosted = (byRegion: Readonly<Record<string, MemberHosts>> | undefined, isSpare: boolean): readonly Hosted[] =>
+const toClusterHosts = (
+  byRegion: Readonly<Record<string, MemberHosts>> | undefined,
+  isSpare: boolean,
+): readonly ClusterHosts[] =>
   Object.entries(byRegion ?? {}).map(([region, hosts]) => ({
     ...{ region, isSpare },
     hosts: Object.values(hosts).flatMap((host) => (host === undefined ? [] : bareName(String(host)))),
   }));
 
 /** Extracts the host from a plain parameter value, including `url` and `address` values. */
-export const hostInValue = (value: string): string => value.replace(/^rediss?:\/\//, '').replace(/:\d+$/, '');
+export const extractParameterHost = (value: string): string => value.replace(/^rediss?:\/\//, '').replace(/:\d+$/, '');

@@ -2,8 +2,8 @@ import type { Epoch } from '../../../functions/contract/epoch.ts';
 import type { Entry } from '../../history.ts';
 import { bounds } from '../bounds.ts';
 import type { RunRecord } from '../checker.ts';
-import { entriesOf, memo, object, text } from './entries.ts';
-import { runOf } from './executions.ts';
+import { asObject, detailText, getEntries, memo } from './entries.ts';
+import { findRunByOwner } from './executions.ts';
 
 /**
  * Negative if `a` is older. Compares the counter, then the Region name. This deliberately does not use the product's
@@ -18,20 +18,20 @@ export const compareEpochs = (a: Epoch, b: Epoch): number => {
 export const sameEpoch = (a: Epoch | undefined, b: Epoch | undefined): boolean =>
   a !== undefined && b !== undefined && compareEpochs(a, b) === 0;
 
-export const said = (epoch: Epoch | undefined): string => (epoch ? `${epoch.counter} ${epoch.region}` : 'none');
+export const epochToText = (epoch: Epoch | undefined): string => (epoch ? `${epoch.counter} ${epoch.region}` : 'none');
 
-const epochIn = (value: unknown): Epoch | undefined => {
-  const { counter, region } = object(value);
+const parseEpoch = (value: unknown): Epoch | undefined => {
+  const { counter, region } = asObject(value);
   return counter !== undefined && typeof region === 'string' ? { counter: Number(counter), region } : undefined;
 };
 
-export interface SeenClaim {
+export interface RecordedClaim {
   readonly owner: string;
   readonly since: string;
   readonly yielding: boolean;
 }
 
-export interface SeenIntent {
+export interface RecordedIntent {
   readonly epoch: Epoch | undefined;
   readonly owner: string;
   readonly from: string;
@@ -44,9 +44,9 @@ export interface SeenIntent {
 }
 
 /** The journal's `incident` item, which runs compete for with conditional writes. */
-export interface SeenIncident {
-  readonly claim: SeenClaim | undefined;
-  readonly intent: SeenIntent | undefined;
+export interface RecordedIncident {
+  readonly claim: RecordedClaim | undefined;
+  readonly intent: RecordedIntent | undefined;
   readonly epoch: Epoch | undefined;
   /** The last approval request: the requesting run, and the guards that it asked the approver to waive. */
   readonly asked: { readonly owner: string; readonly waives: unknown };
@@ -58,23 +58,23 @@ export interface IncidentChange {
   readonly at: number;
   readonly region: string;
   readonly datastore: string;
-  readonly before: SeenIncident;
-  readonly after: SeenIncident;
+  readonly before: RecordedIncident;
+  readonly after: RecordedIncident;
 }
 
 const optional = (value: unknown): string | undefined => (value === undefined ? undefined : String(value));
 
-const claimIn = (value: unknown): SeenClaim | undefined => {
-  const { owner, since, yielding } = object(value);
+const parseClaim = (value: unknown): RecordedClaim | undefined => {
+  const { owner, since, yielding } = asObject(value);
   if (owner === undefined) return undefined;
   return { owner: String(owner), since: String(since ?? ''), yielding: yielding === true };
 };
 
-const intentIn = (value: unknown): SeenIntent | undefined => {
-  const intent = object(value);
+const parseIntent = (value: unknown): RecordedIntent | undefined => {
+  const intent = asObject(value);
   if (intent.owner === undefined) return undefined;
   return {
-    epoch: epochIn(intent.epoch),
+    epoch: parseEpoch(intent.epoch),
     owner: String(intent.owner),
     from: String(intent.from ?? ''),
     to: String(intent.to ?? ''),
@@ -86,25 +86,25 @@ const intentIn = (value: unknown): SeenIntent | undefined => {
   };
 };
 
-const incidentIn = (value: unknown): SeenIncident => {
-  const { claim, intent, epoch, approval } = object(value);
-  const { owner = '', asked } = object(approval);
+const parseIncident = (value: unknown): RecordedIncident => {
+  const { claim, intent, epoch, approval } = asObject(value);
+  const { owner = '', asked } = asObject(approval);
   return {
-    claim: claimIn(claim),
-    intent: intentIn(intent),
-    epoch: epochIn(epoch),
-    asked: { owner: String(owner), waives: object(asked).waives },
+    claim: parseClaim(claim),
+    intent: parseIntent(intent),
+    epoch: parseEpoch(epoch),
+    asked: { owner: String(owner), waives: asObject(asked).waives },
   };
 };
 
 /** Lists every incident change in all Regions' journals, in order. */
 export const incidentChanges: (record: RunRecord) => readonly IncidentChange[] = memo((record) =>
-  entriesOf(record, 'effect').flatMap((entry) => {
-    const key = object(entry.detail?.key);
+  getEntries(record, 'effect').flatMap((entry) => {
+    const key = asObject(entry.detail?.key);
     if (!entry.name.startsWith('dynamodb:') || key.item !== 'incident') return [];
     const { at, region = '', detail } = entry;
     const change = { entry, at, region, datastore: String(key.datastore) };
-    return [{ ...change, before: incidentIn(detail?.before), after: incidentIn(detail?.after) }];
+    return [{ ...change, before: parseIncident(detail?.before), after: parseIncident(detail?.after) }];
   }),
 );
 
@@ -112,38 +112,40 @@ export const incidentChanges: (record: RunRecord) => readonly IncidentChange[] =
 export const incidentAt = (
   record: RunRecord,
   { region, datastore, at }: { region: string; datastore: string; at: number },
-): SeenIncident =>
+): RecordedIncident =>
   incidentChanges(record).findLast(
     (change) => change.region === region && change.datastore === datastore && change.at <= at,
-  )?.after ?? incidentIn(undefined);
+  )?.after ?? parseIncident(undefined);
 
 /** A change that wrote a new intent. */
-export type Accepted = IncidentChange & { readonly intent: SeenIntent };
+export type IntentChange = IncidentChange & { readonly intent: RecordedIntent };
 
-export const acceptedIntents = (record: RunRecord): readonly Accepted[] =>
+export const acceptedIntents = (record: RunRecord): readonly IntentChange[] =>
   incidentChanges(record).flatMap((change) => {
     const [old, intent] = [change.before.intent, change.after.intent];
     const isNew = intent && (old?.owner !== intent.owner || old.calledAt !== intent.calledAt);
     return isNew ? [{ ...change, intent }] : [];
   });
 
-const ends = memo((record) => {
-  const ended = entriesOf(record, 'function').filter((entry) => /^(end|dropped|killed)$/.test(text(entry, 'phase')));
-  return new Map(ended.map((entry) => [text(entry, 'requestId'), entry.at]));
+const indexEndTimes = memo((record) => {
+  const ended = getEntries(record, 'function').filter((entry) =>
+    /^(end|dropped|killed)$/.test(detailText(entry, 'phase')),
+  );
+  return new Map(ended.map((entry) => [detailText(entry, 'requestId'), entry.at]));
 });
 
 /** Whether a claim's owner was still running at the given time. `unknown` if the owner is not in the record. */
-export const ownerAt = (
+export const getOwnerStateAt = (
   record: RunRecord,
-  { region, claim, at }: { region: string; claim: SeenClaim; at: number },
+  { region, claim, at }: { region: string; claim: RecordedClaim; at: number },
 ): 'alive' | 'dead' | 'unknown' => {
   const { owner, since } = claim;
   if (owner.startsWith('reconcile/')) {
-    const ended = ends(record).get(owner.slice('reconcile/'.length));
+    const ended = indexEndTimes(record).get(owner.slice('reconcile/'.length));
     if (ended !== undefined && ended <= at) return 'dead';
     return at - Date.parse(since) >= bounds.afterlife ? 'dead' : 'alive';
   }
-  const run = runOf(record, region, owner);
+  const run = findRunByOwner(record, region, owner);
   if (!run) return 'unknown';
   // A later redrive of the same execution has its own claim.
   const redrives = Number(owner.split('#')[1] ?? 0);

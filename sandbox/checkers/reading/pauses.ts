@@ -1,5 +1,5 @@
 import type { Entry } from '../../history.ts';
-import { datastoresOf, entriesOf, memo, object, regionOfCluster, text } from './entries.ts';
+import { asObject, detailText, findClusterRegion, getEntries, listDatastoreEntries, memo } from './entries.ts';
 
 /** A period during which one shard of a member did not accept writes because a function had paused it. */
 export interface Pause {
@@ -14,23 +14,25 @@ export interface Pause {
 }
 
 /** Lists every pause in a run. Renewals count as part of the same pause. */
-export const pausesOf = memo((record): readonly Pause[] => {
-  const reported = entriesOf(record, 'effect', 'redis:Paused').map((entry) => {
-    const named = datastoresOf(record).find((each) => regionOfCluster(each, text(entry, 'cluster')) !== undefined);
+export const listPauses = memo((record): readonly Pause[] => {
+  const fromServers = getEntries(record, 'effect', 'redis:Paused').map((entry) => {
+    const named = listDatastoreEntries(record).find(
+      (each) => findClusterRegion(each, detailText(entry, 'cluster')) !== undefined,
+    );
     return { entry, order: { ...entry.detail, datastore: named?.name } };
   });
-  const answered = entriesOf(record, 'function').flatMap((entry) =>
-    entry.detail?.pause ? { entry, order: object(entry.detail.pause) } : [],
+  const fromFunctions = getEntries(record, 'function').flatMap((entry) =>
+    entry.detail?.pause ? { entry, order: asObject(entry.detail.pause) } : [],
   );
   const pauses: Pause[] = [];
-  for (const { entry, order } of entriesOf(record, 'redis').length > 0 ? reported : answered) {
-    const { datastore, shard, role, until } = object(order);
-    const place = { datastore: String(datastore), region: entry.region ?? '', shard: shard as number | undefined };
+  for (const { entry, order } of getEntries(record, 'redis').length > 0 ? fromServers : fromFunctions) {
+    const { datastore, shard, role, until } = asObject(order);
+    const location = { datastore: String(datastore), region: entry.region ?? '', shard: shard as number | undefined };
     const to = Math.max(entry.at, Number(until));
-    const index = pauses.findLastIndex((pause) => isSameShard(pause, place) && pause.region === place.region);
+    const index = pauses.findLastIndex((pause) => isSameShard(pause, location) && pause.region === location.region);
     const last = pauses[index];
     if (last && last.to >= entry.at) pauses[index] = { ...last, to };
-    else if (to > entry.at) pauses.push({ ...place, isSecondary: role === 'slave', from: entry.at, to, entry });
+    else if (to > entry.at) pauses.push({ ...location, isSecondary: role === 'slave', from: entry.at, to, entry });
   }
   return pauses;
 });
@@ -40,11 +42,24 @@ type Shard = Pick<Pause, 'datastore' | 'shard'>;
 export const isSameShard = (a: Shard, b: Shard): boolean => a.datastore === b.datastore && a.shard === b.shard;
 
 /** Finds the primary's pause during which a secondary's pause began. */
-export const pauseAround = (pauses: readonly Pause[], held: Pause): Pause | undefined =>
-  pauses.find((each) => !each.isSecondary && isSameShard(each, held) && each.from <= held.from && each.to >= held.from);
+export const findEnclosingPause = (pauses: readonly Pause[], secondaryPause: Pause): Pause | undefined =>
+  pauses.find(
+    (each) =>
+      !each.isSecondary &&
+      isSameShard(each, secondaryPause) &&
+      each.from <= secondaryPause.from &&
+      each.to >= secondaryPause.from,
+  );
 
 /** Lists the primary's pauses that a game day used to stage an outage. The first shard represents all shards. */
-export const stagedOutagesOf = memo((record): readonly Pause[] => {
-  const pauses = pausesOf(record);
-  return [...new Set(pauses.flatMap((held) => (held.isSecondary && !held.shard && pauseAround(pauses, held)) || []))];
+export const listStagedOutages = memo((record): readonly Pause[] => {
+  const pauses = listPauses(record);
+  return [
+    ...new Set(
+      pauses.flatMap(
+        (secondaryPause) =>
+          (secondaryPause.isSecondary && !secondaryPause.shard && findEnclosingPause(pauses, secondaryPause)) || [],
+      ),
+    ),
+  ];
 });

@@ -3,7 +3,7 @@ import type { RunRecord } from '../checker.ts';
 import { rolesDuring } from './roles.ts';
 import { trueStatesDuring } from './true-state.ts';
 
-interface Seen {
+interface Observation {
   readonly at: number;
   readonly datastore: string;
   /** The old primary's Region. */
@@ -13,10 +13,13 @@ interface Seen {
 }
 
 /** Whether an old primary was still accepting writes while the observer could not reach the new primary. */
-export const wasReplacedUnseen = (record: RunRecord, { at, datastore, region, by = region }: Seen): boolean => {
+export const wasReplacementUndetectable = (
+  record: RunRecord,
+  { at, datastore, region, by = region }: Observation,
+): boolean => {
   const window = { from: at - bounds.news, to: at };
   const roles = rolesDuring(record, datastore, window);
   const primary = roles.at(-1)?.primary ?? '';
-  const isDeaf = trueStatesDuring(record, window).every(({ reaches }) => !reaches(by, primary, 'api'));
-  return isDeaf && roles.some(({ takesWrites }) => takesWrites.has(region));
+  const isCutOff = trueStatesDuring(record, window).every(({ reaches }) => !reaches(by, primary, 'api'));
+  return isCutOff && roles.some(({ acceptsWrites }) => acceptsWrites.has(region));
 };

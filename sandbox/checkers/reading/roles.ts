@@ -2,18 +2,18 @@ import type { Guard } from '../../../functions/contract/request.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 import {
-  byGroup,
-  datastoresOf,
-  entriesOf,
-  isOurs,
+  type DatastoreEntry,
+  detailText,
+  findClusterRegion,
+  findDatastoreByGroupId,
+  getEntries,
+  isFromProduct,
+  listDatastoreEntries,
   memberRegions,
   memo,
-  type Named,
-  regionOfCluster,
-  text,
 } from './entries.ts';
-import { type Run, runBehind, runOf } from './executions.ts';
-import { incidentAt, type SeenIntent } from './journal.ts';
+import { findCausingRun, findRunByOwner, type Run } from './executions.ts';
+import { incidentAt, type RecordedIntent } from './journal.ts';
 
 /** The actual roles, regardless of what any Region reports. */
 export interface Roles {
@@ -23,7 +23,7 @@ export interface Roles {
   /** The Region whose member has the PRIMARY role. */
   readonly primary: string | undefined;
   /** The Regions whose cluster accepts writes: the primary, plus an old primary until it is demoted. */
-  readonly takesWrites: ReadonlySet<string>;
+  readonly acceptsWrites: ReadonlySet<string>;
   /** The Regions whose cluster has left its Global Datastore. */
   readonly separated: ReadonlySet<string>;
 }
@@ -35,48 +35,50 @@ const steps: Readonly<
   'elasticache:promoted': ['primary', (_, primary) => ({ primary })],
   'elasticache:writable': [
     'cluster',
-    ({ takesWrites }, region) => ({ takesWrites: new Set([...takesWrites, region]) }),
+    ({ acceptsWrites }, region) => ({ acceptsWrites: new Set([...acceptsWrites, region]) }),
   ],
   'elasticache:demoted': [
     'cluster',
-    ({ takesWrites }, region) => ({ takesWrites: new Set([...takesWrites].filter((each) => each !== region)) }),
+    ({ acceptsWrites }, region) => ({ acceptsWrites: new Set([...acceptsWrites].filter((each) => each !== region)) }),
   ],
   'elasticache:separated': [
     'cluster',
-    ({ takesWrites, separated }, region) => ({
-      takesWrites: new Set([...takesWrites, region]),
+    ({ acceptsWrites, separated }, region) => ({
+      acceptsWrites: new Set([...acceptsWrites, region]),
       separated: new Set([...separated, region]),
     }),
   ],
 };
 
-const first = (primary: string | undefined): Roles => ({
+const initialRoles = (primary: string | undefined): Roles => ({
   since: Number.NEGATIVE_INFINITY,
   primary,
-  takesWrites: new Set(primary === undefined ? [] : [primary]),
+  acceptsWrites: new Set(primary === undefined ? [] : [primary]),
   separated: new Set(),
 });
 
 const timelines = memo((record) => {
-  const lines = new Map(datastoresOf(record).map(({ name }) => [name, [first(record.truth.primaries[name])]]));
-  for (const entry of entriesOf(record, 'effect')) {
+  const byDatastore = new Map(
+    listDatastoreEntries(record).map(({ name }) => [name, [initialRoles(record.truth.primaries[name])]]),
+  );
+  for (const entry of getEntries(record, 'effect')) {
     const [member, step] = steps[entry.name] ?? [];
-    const named = step && byGroup(record, text(entry, 'group'));
-    const line = named && lines.get(named.name);
-    const last = line?.at(-1);
+    const named = step && findDatastoreByGroupId(record, detailText(entry, 'group'));
+    const timeline = named && byDatastore.get(named.name);
+    const last = timeline?.at(-1);
     if (member === undefined || !named || !last) continue;
-    const region = regionOfCluster(named, text(entry, member), entry.region) ?? entry.region ?? '';
-    line?.push({ ...last, since: entry.at, cause: entry, ...step?.(last, region) });
+    const region = findClusterRegion(named, detailText(entry, member), entry.region) ?? entry.region ?? '';
+    timeline?.push({ ...last, since: entry.at, cause: entry, ...step?.(last, region) });
   }
-  return lines;
+  return byDatastore;
 });
 
 /** Returns the role history, oldest first. */
-export const rolesOf = (record: RunRecord, datastore: string): readonly Roles[] =>
+export const getRoleHistory = (record: RunRecord, datastore: string): readonly Roles[] =>
   timelines(record).get(datastore) ?? [];
 
 export const rolesAt = (record: RunRecord, datastore: string, at: number): Roles =>
-  rolesOf(record, datastore).findLast(({ since }) => since <= at) ?? first(undefined);
+  getRoleHistory(record, datastore).findLast(({ since }) => since <= at) ?? initialRoles(undefined);
 
 /** Lists the role states within a time range. */
 export const rolesDuring = (
@@ -84,41 +86,45 @@ export const rolesDuring = (
   datastore: string,
   { from, to }: { from: number; to: number },
 ): readonly Roles[] => {
-  const line = rolesOf(record, datastore);
-  return line.filter(({ since }, index) => since <= to && (line[index + 1]?.since ?? Number.POSITIVE_INFINITY) >= from);
+  const timeline = getRoleHistory(record, datastore);
+  return timeline.filter(
+    ({ since }, index) => since <= to && (timeline[index + 1]?.since ?? Number.POSITIVE_INFINITY) >= from,
+  );
 };
 
 /** Lists the effects of one kind on a datastore's group. */
 export const groupEffects = (record: RunRecord, datastore: string, name: string): readonly Entry[] =>
-  entriesOf(record, 'effect', `elasticache:${name}`).filter(
-    (entry) => byGroup(record, text(entry, 'group'))?.name === datastore,
+  getEntries(record, 'effect', `elasticache:${name}`).filter(
+    (entry) => findDatastoreByGroupId(record, detailText(entry, 'group'))?.name === datastore,
   );
 
 /** A call that ElastiCache accepted for a configured datastore, even if the response was lost. */
-interface Accepted {
+interface AcceptedCall {
   readonly entry: Entry;
   readonly at: number;
-  readonly named: Named;
+  readonly named: DatastoreEntry;
   /** The calling Region. */
   readonly region: string;
   readonly run: Run | undefined;
   /** The intent in that Region's journal at the time. */
-  readonly intent: SeenIntent | undefined;
+  readonly intent: RecordedIntent | undefined;
 }
 
-const acceptedCalls = (record: RunRecord, name: string): readonly Accepted[] =>
-  entriesOf(record, 'effect', `elasticache:${name}`).flatMap((entry) => {
-    const named = byGroup(record, text(entry, 'group'));
+const acceptedCalls = (record: RunRecord, name: string): readonly AcceptedCall[] =>
+  getEntries(record, 'effect', `elasticache:${name}`).flatMap((entry) => {
+    const named = findDatastoreByGroupId(record, detailText(entry, 'group'));
     if (!named) return [];
     const { at, region = '' } = entry;
     const { intent } = incidentAt(record, { region, datastore: named.name, at });
     // If the function crashed during the call, only the intent identifies the run.
-    const isByPeople = text(entry, 'principal') === 'administrator';
-    const run = runBehind(record, entry) ?? (intent && !isByPeople ? runOf(record, region, intent.owner) : undefined);
+    const isByOperator = detailText(entry, 'principal') === 'administrator';
+    const run =
+      findCausingRun(record, entry) ??
+      (intent && !isByOperator ? findRunByOwner(record, region, intent.owner) : undefined);
     return [{ entry, at, named, region, run, intent }];
   });
 
-export interface Promotion extends Accepted {
+export interface Promotion extends AcceptedCall {
   /** The Region to promote. */
   readonly to: string;
   /** The actual primary at that time. */
@@ -130,39 +136,40 @@ export interface Promotion extends Accepted {
   readonly by: 'automatic' | 'approved' | 'manual' | 'people';
 }
 
-const causeOfPromotion = ({ entry, run }: Accepted): Promotion['by'] => {
-  if (!isOurs(entry)) return 'people';
+const getPromotionTrigger = ({ entry, run }: AcceptedCall): Promotion['by'] => {
+  if (!isFromProduct(entry)) return 'people';
   if (!run) return 'automatic';
   if (run.trigger === 'manual') return 'manual';
   return run.approvedAt !== undefined && run.approvedAt <= entry.at ? 'approved' : 'automatic';
 };
 
 /** Without delays, a call can take effect in the same millisecond, so this relies on the order of the history. */
-const primaryBefore = (record: RunRecord, { entry, named }: Accepted): string | undefined => {
-  const effects = entriesOf(record, 'effect');
+const primaryBefore = (record: RunRecord, { entry, named }: AcceptedCall): string | undefined => {
+  const effects = getEntries(record, 'effect');
   const position = effects.indexOf(entry);
-  return rolesOf(record, named.name).findLast(({ cause }) => !cause || effects.indexOf(cause) < position)?.primary;
+  return getRoleHistory(record, named.name).findLast(({ cause }) => !cause || effects.indexOf(cause) < position)
+    ?.primary;
 };
 
 /** Lists every accepted promotion, in order. */
-export const promotionsOf: (record: RunRecord) => readonly Promotion[] = memo((record) =>
+export const listPromotions: (record: RunRecord) => readonly Promotion[] = memo((record) =>
   acceptedCalls(record, 'promotion-accepted').map((accepted) => {
     const { entry, named, region } = accepted;
-    const to = regionOfCluster(named, text(entry, 'target'), region) ?? region;
-    return { ...accepted, to, from: primaryBefore(record, accepted), by: causeOfPromotion(accepted) };
+    const to = findClusterRegion(named, detailText(entry, 'target'), region) ?? region;
+    return { ...accepted, to, from: primaryBefore(record, accepted), by: getPromotionTrigger(accepted) };
   }),
 );
 
 /** Lists the promotions that did not involve an operator. */
 export const automaticPromotions = (record: RunRecord): readonly Promotion[] =>
-  promotionsOf(record).filter(({ by }) => by === 'automatic');
+  listPromotions(record).filter(({ by }) => by === 'automatic');
 
 /** Lists the promotions that a function requested, regardless of who made the decision. */
-export const promotionsOfRuns = (record: RunRecord): readonly Promotion[] =>
-  promotionsOf(record).filter(({ by }) => by !== 'people');
+export const listRunPromotions = (record: RunRecord): readonly Promotion[] =>
+  listPromotions(record).filter(({ by }) => by !== 'people');
 
 /** Describes what triggered a promotion, as a phrase that follows "was promoted". */
-export const howPromoted = ({ by }: Promotion): string =>
+export const describePromotionTrigger = ({ by }: Promotion): string =>
   ({ automatic: 'automatically', approved: 'after an approval', manual: 'on request', people: 'manually' })[by];
 
 /** Whether the operator who started the run overrode a guard. */
@@ -170,34 +177,38 @@ export const isOverridden = ({ by, run }: Promotion, guard: Guard): boolean =>
   by === 'manual' && [run?.input.override].flat().includes(guard);
 
 /** Whether this promotion was approved, and the approval request included waiving a guard. */
-export const isApprovedDespite = (record: RunRecord, { run, region, named, at }: Promotion, guard: Guard): boolean => {
+export const wasWaivedByApprover = (
+  record: RunRecord,
+  { run, region, named, at }: Promotion,
+  guard: Guard,
+): boolean => {
   const { owner, waives } = incidentAt(record, { region, datastore: named.name, at }).asked;
   const isApproved = run?.approvedAt !== undefined && run.approvedAt <= at;
-  return isApproved && runOf(record, region, owner) === run && [waives].flat().includes(guard);
+  return isApproved && findRunByOwner(record, region, owner) === run && [waives].flat().includes(guard);
 };
 
 /** Whether a promotion's target became primary or writable before the next promotion was accepted. */
 export const tookEffect = (record: RunRecord, { at, entry, named }: Promotion): boolean => {
-  const target = text(entry, 'target');
-  const next = promotionsOf(record).find((each) => each.named.name === named.name && each.at > at);
+  const target = detailText(entry, 'target');
+  const next = listPromotions(record).find((each) => each.named.name === named.name && each.at > at);
   const until = next?.at ?? Number.POSITIVE_INFINITY;
-  const came = (name: string, member: string): boolean =>
+  const occurred = (name: string, member: string): boolean =>
     groupEffects(record, named.name, name).some(
-      (effect) => effect.at >= at && effect.at <= until && text(effect, member) === target,
+      (effect) => effect.at >= at && effect.at <= until && detailText(effect, member) === target,
     );
-  return came('promoted', 'primary') || came('writable', 'cluster');
+  return occurred('promoted', 'primary') || occurred('writable', 'cluster');
 };
 
 /**
  * Whether a Region's cache was ahead of the ElastiCache API at any point in a window: it accepted writes after a
  * function's call, the group has two members, and the promotion had not been abandoned.
  */
-export const wasAhead = (
+export const wasAheadOfApi = (
   record: RunRecord,
   { datastore, region }: { datastore: string; region: string },
   window: { from: number; to: number },
 ): boolean => {
-  const call = promotionsOf(record).findLast(
+  const call = listPromotions(record).findLast(
     ({ named, at, by, to }) => named.name === datastore && at <= window.to && (by !== 'people' || to !== region),
   );
   if (call?.to !== region || call.by === 'people') return false;
@@ -206,11 +217,11 @@ export const wasAhead = (
   const hasEnded = groupEffects(record, datastore, 'promotion-forgotten').some(
     ({ at }) => at > call.at && at < window.from,
   );
-  return !hasEnded && rolesDuring(record, datastore, window).some(({ takesWrites }) => takesWrites.has(region));
+  return !hasEnded && rolesDuring(record, datastore, window).some(({ acceptsWrites }) => acceptsWrites.has(region));
 };
 
 /** A separation that a function requested. */
-export type Separation = Accepted;
+export type Separation = AcceptedCall;
 
-export const separationsOf = (record: RunRecord): readonly Separation[] =>
-  acceptedCalls(record, 'separation-accepted').filter(({ entry }) => isOurs(entry));
+export const listSeparations = (record: RunRecord): readonly Separation[] =>
+  acceptedCalls(record, 'separation-accepted').filter(({ entry }) => isFromProduct(entry));

@@ -61,16 +61,19 @@ export const bucket = resourceType(
     OwnershipControls: ignored,
     Tags: ignored,
   }),
-  ({ BucketName, VersioningConfiguration, ReplicationConfiguration: copying }, context) => {
+  ({ BucketName, VersioningConfiguration, ReplicationConfiguration: replicationConfig }, context) => {
     const { region, targets } = context;
     const name = BucketName ?? context.generatedName(63).toLowerCase();
-    if (copying)
-      targets.trusts.check(copying.Role, { service: 's3.amazonaws.com', refusal: 'S3 cannot assume the role' });
-    const replication = (copying?.Rules ?? []).map((rule) => ({
+    if (replicationConfig)
+      targets.trusts.check(replicationConfig.Role, {
+        service: 's3.amazonaws.com',
+        refusal: 'S3 cannot assume the role',
+      });
+    const replication = (replicationConfig?.Rules ?? []).map((rule) => ({
       prefix: rule.Filter.Prefix ?? rule.Prefix ?? '',
       bucket: rule.Destination.Bucket.replace(/^arn:aws:s3:::/, ''),
       deleteMarkers: rule.DeleteMarkerReplication?.Status === 'Enabled',
-      role: copying?.Role ?? '',
+      role: replicationConfig?.Role ?? '',
     }));
     targets.s3.ensureBucket({ name, region, versioned: VersioningConfiguration?.Status === 'Enabled', replication });
     const attributes = {

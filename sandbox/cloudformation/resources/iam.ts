@@ -3,12 +3,12 @@ import { resourceType, type Targets } from '../resource-type.ts';
 
 const Roles = z.array(z.string());
 
-const arnOf = (name: string, account: string) => `arn:aws:iam::${account}:role/${name}`;
+const buildRoleArn = (name: string, account: string) => `arn:aws:iam::${account}:role/${name}`;
 
 export const iamPolicy = resourceType(
   z.strictObject({ PolicyName: z.string(), PolicyDocument: z.unknown(), Roles: Roles.min(1) }),
   ({ PolicyName, PolicyDocument, Roles }, { account, targets }) => {
-    for (const role of Roles) targets.iam.allow(arnOf(role, account), PolicyDocument);
+    for (const role of Roles) targets.iam.allow(buildRoleArn(role, account), PolicyDocument);
     return { ref: PolicyName };
   },
 );
@@ -25,7 +25,7 @@ export const iamManagedPolicy = resourceType(
     const { account, targets } = context;
     const arn = `arn:aws:iam::${account}:policy${Path}${ManagedPolicyName ?? context.generatedName(128)}`;
     targets.policies.set(arn, PolicyDocument);
-    for (const role of Roles) targets.iam.allow(arnOf(role, account), PolicyDocument);
+    for (const role of Roles) targets.iam.allow(buildRoleArn(role, account), PolicyDocument);
     return { ref: arn, attributes: { PolicyArn: arn } };
   },
 );

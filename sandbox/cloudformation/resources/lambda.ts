@@ -52,7 +52,7 @@ export const lambdaFunction = resourceType(
   },
 );
 
-const functionOf = (nameOrArn: string, { targets, region }: DeployContext) => {
+const getFunction = (nameOrArn: string, { targets, region }: DeployContext) => {
   const found = targets.lambda.find(nameOrArn, region);
   if (!found) throw new Error(`FunctionName: there is no function ${nameOrArn} in ${region}`);
   return found;
@@ -70,7 +70,7 @@ export const lambdaEventInvokeConfig = resourceType(
       ...(MaximumRetryAttempts === undefined ? {} : { maximumRetryAttempts: MaximumRetryAttempts }),
       ...(MaximumEventAgeInSeconds === undefined ? {} : { maximumEventAgeSeconds: MaximumEventAgeInSeconds }),
     };
-    context.targets.lambda.deploy({ ...functionOf(FunctionName, context), asyncConfig });
+    context.targets.lambda.deploy({ ...getFunction(FunctionName, context), asyncConfig });
     return { ref: `${FunctionName}|$LATEST` };
   },
 );
@@ -84,7 +84,7 @@ export const lambdaPermission = resourceType(
     SourceAccount: z.string().optional(),
   }),
   ({ FunctionName, Principal, SourceArn, SourceAccount }, context) => {
-    const functionArn = functionOf(FunctionName, context).arn;
+    const functionArn = getFunction(FunctionName, context).arn;
     context.targets.permissions.add({
       functionArn,
       principal: Principal,

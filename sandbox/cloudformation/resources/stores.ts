@@ -44,14 +44,14 @@ export const dashboard = resourceType(
   ({ DashboardName }) => ({ ref: DashboardName }),
 );
 
-const Inline = z.strictObject({ Protocol: z.string(), Endpoint: z.string() });
+const InlineSubscription = z.strictObject({ Protocol: z.string(), Endpoint: z.string() });
 
 export const topic = resourceType(
   z.strictObject({
     TopicName: z.string().optional(),
     DisplayName: ignored,
     KmsMasterKeyId: ignored,
-    Subscription: z.array(Inline).default([]),
+    Subscription: z.array(InlineSubscription).default([]),
     Tags: z.unknown().optional(),
   }),
   ({ TopicName, Subscription }, context) => {

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import type { Pattern } from '../../aws/services/events.ts';
 import { rateMs, timesOfDayMs } from '../../schedules.ts';
 import { administratorCall } from '../../world/administrator.ts';
-import { type DeployContext, type Deployed, resourceType } from '../resource-type.ts';
+import { type DeployContext, type ResourceHandle, resourceType } from '../resource-type.ts';
 
 const substitute = (definition: string, values: Readonly<Record<string, string>>): string =>
   definition.replaceAll(/\$\{(\w+)\}/g, (placeholder, name: string) => {
@@ -79,13 +79,16 @@ export const schedule = resourceType(
   },
 );
 
-const Wanted = z.union([
+const ValueMatcher = z.union([
   z.string(),
   z.strictObject({ prefix: z.string() }),
   z.strictObject({ suffix: z.string() }),
   z.strictObject({ wildcard: z.string() }),
 ]);
-const EventPattern: z.ZodType<Pattern> = z.record(z.string(), z.union([z.array(Wanted), z.lazy(() => EventPattern)]));
+const EventPattern: z.ZodType<Pattern> = z.record(
+  z.string(),
+  z.union([z.array(ValueMatcher), z.lazy(() => EventPattern)]),
+);
 
 export const eventRule = resourceType(
   z.strictObject({
@@ -118,16 +121,16 @@ export const eventRule = resourceType(
 /** The properties match the members of the API request. The simulated CloudWatch rejects invalid ones. */
 const Alarm = z.looseObject({ AlarmName: z.string().optional() });
 
-const put = (operation: 'PutMetricAlarm' | 'PutCompositeAlarm') =>
-  resourceType(Alarm, async (properties, context): Promise<Deployed> => {
+const alarmResourceType = (operation: 'PutMetricAlarm' | 'PutCompositeAlarm') =>
+  resourceType(Alarm, async (properties, context): Promise<ResourceHandle> => {
     const AlarmName = properties.AlarmName ?? context.generatedName(255);
     const input = { ...properties, AlarmName };
     await administratorCall(context.targets.cloudwatch.service, operation, { input, ...context });
-    return { ref: AlarmName, attributes: { Arn: arnOf(AlarmName, context) } };
+    return { ref: AlarmName, attributes: { Arn: buildAlarmArn(AlarmName, context) } };
   });
 
-const arnOf = (name: string, { region, account }: DeployContext): string =>
+const buildAlarmArn = (name: string, { region, account }: DeployContext): string =>
   `arn:aws:cloudwatch:${region}:${account}:alarm:${name}`;
 
-export const alarm = put('PutMetricAlarm');
-export const compositeAlarm = put('PutCompositeAlarm');
+export const alarm = alarmResourceType('PutMetricAlarm');
+export const compositeAlarm = alarmResourceType('PutCompositeAlarm');

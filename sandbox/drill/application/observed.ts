@@ -1,10 +1,10 @@
 import * as z from 'zod';
-import { counted, lengthOf, numberOf } from '../../../report/format.ts';
+import { counted, formatElapsed, formatNumber } from '../../../report/format.ts';
 import type { Entry } from '../../history.ts';
-import { hostChangesIn, restartsIn } from './history.ts';
+import { findHostChanges, findRestarts } from './history.ts';
 
 /** An acknowledged write. Times are in milliseconds since the epoch. */
-export interface Sent {
+export interface ApplicationWrite {
   readonly key: string;
   readonly sentAt: number;
   readonly at: number;
@@ -15,7 +15,7 @@ export interface ObservedTask {
   /** The published host that the task started with. */
   readonly host: string;
   /** `isStored` is true if the key exists in the final primary cluster. */
-  readonly writes: readonly (Sent & { readonly isStored: boolean })[];
+  readonly writes: readonly (ApplicationWrite & { readonly isStored: boolean })[];
 }
 
 /** The state of the unmodified application at the end of a drill. */
@@ -55,17 +55,17 @@ export const ApplicationReport = z.array(
 export type ApplicationReport = z.infer<typeof ApplicationReport>;
 
 /** Summarises the application's results in each Region. Pure. */
-export const figuresOf = (observed: ObservedApplication): ApplicationReport =>
+export const summariseApplication = (observed: ObservedApplication): ApplicationReport =>
   [...Map.groupBy(observed.tasks, ({ region }) => region)].map(([region, tasks]) => {
     const { cache, entries, services, leftAt = 0 } = observed;
     const writes = tasks.flatMap((task) => task.writes);
-    const restarts = restartsIn(entries, { region, service: services[region] ?? '' });
+    const restarts = findRestarts(entries, { region, service: services[region] ?? '' });
     const last = tasks[0]?.writes.findLast(({ at }) => at <= leftAt);
     return {
       region,
       restarts: restarts.length,
-      calledAfterMs: between(hostChangesIn(entries, { cache, region })[0], restarts[0]),
-      outageMs: between(last, firstMovedWrite(tasks)),
+      calledAfterMs: elapsedMs(findHostChanges(entries, { cache, region })[0], restarts[0]),
+      outageMs: elapsedMs(last, findFirstWriteToNewHost(tasks)),
       acknowledged: writes.length,
       lost: writes.filter(({ isStored }) => !isStored).length,
     };
@@ -74,15 +74,15 @@ export const figuresOf = (observed: ObservedApplication): ApplicationReport =>
 /** Formats the results for the terminal. Pure. */
 export const applicationLines = (report: ApplicationReport = []): readonly string[] =>
   report.flatMap(({ region, calledAfterMs, outageMs, acknowledged, lost }) => [
-    `The unmodified application in ${region} lost ${numberOf(lost)} of ${counted(acknowledged, 'acknowledged write')}.`,
+    `The unmodified application in ${region} lost ${formatNumber(lost)} of ${counted(acknowledged, 'acknowledged write')}.`,
     calledAfterMs === null
       ? '  It was not restarted.'
-      : `  ECS was called ${lengthOf(calledAfterMs)} after the endpoint was published. It ${outageMs === null ? 'never wrote to the new host' : `resumed writing after ${lengthOf(outageMs)}`}.`,
+      : `  ECS was called ${formatElapsed(calledAfterMs)} after the endpoint was published. It ${outageMs === null ? 'never wrote to the new host' : `resumed writing after ${formatElapsed(outageMs)}`}.`,
   ]);
 
-const firstMovedWrite = (tasks: readonly ObservedTask[]): Sent | undefined =>
+const findFirstWriteToNewHost = (tasks: readonly ObservedTask[]): ApplicationWrite | undefined =>
   tasks.find(({ host, writes }) => host !== tasks[0]?.host && writes.length > 0)?.writes[0];
 
-type Timed = { readonly at: number } | undefined;
+type Timestamped = { readonly at: number } | undefined;
 
-const between = (from: Timed, to: Timed): number | null => (from && to ? to.at - from.at : null);
+const elapsedMs = (from: Timestamped, to: Timestamped): number | null => (from && to ? to.at - from.at : null);

@@ -18,7 +18,7 @@ cache.on('error', () => {});
 
 for (;;) {
   const [key, sentAt] = [`drill:application:${randomUUID()}`, Date.now()];
-  const answer = await cache.set(key, 'written').catch(() => undefined);
-  if (answer) console.log(key, sentAt, Date.now());
-  await wait(answer ? 100 : 1000);
+  const reply = await cache.set(key, 'written').catch(() => undefined);
+  if (reply) console.log(key, sentAt, Date.now());
+  await wait(reply ? 100 : 1000);
 }

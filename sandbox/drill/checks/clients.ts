@@ -1,40 +1,40 @@
 import type { Entry } from '../../history.ts';
-import { lateWrites, lostWrites, outageOf, survivors } from '../measure.ts';
-import { type Check, type Observation, unless } from '../observation.ts';
+import { lateWrites, lostWrites, measureClientOutage, survivingWrites } from '../measure.ts';
+import { type Check, type Observation, violationUnless } from '../observation.ts';
 
 /** The maximum time between a client's last acknowledged write and when it stops. */
 export const RECENT_MS = 2_000;
 /** Redis replicates and expires keys with a delay. */
 const TOLERANCE_MS = 5_000;
 
-export const clientsFeltIt: Check = {
+export const clientsAffected: Check = {
   name: 'clients-felt-it',
   title: () => 'both clients wrote to the old primary before the outage and got errors during it',
   violations: ({ clients, scene, milestones: { began } }) =>
     clients.flatMap(({ name, writes, errors }) => [
-      ...unless(
+      ...violationUnless(
         writes.some(({ region, at }) => region === scene.home && began !== undefined && at < began),
         `the ${name} client never wrote to ${scene.home}`,
       ),
-      ...unless(errors > 0, `the ${name} client did not get any errors, so the outage did not affect it`),
+      ...violationUnless(errors > 0, `the ${name} client did not get any errors, so the outage did not affect it`),
     ]),
 };
 
-export const clientsCameBack: Check = {
+export const clientsRecovered: Check = {
   name: 'clients-came-back',
   title: ({ scene }) => `both clients followed the published endpoint to ${scene.standby} and stayed there`,
   violations: ({ clients, scene, clientsStoppedAt }) =>
     clients.flatMap((client) => {
-      const { backAt } = outageOf(client, scene);
+      const { backAt } = measureClientOutage(client, scene);
       if (backAt === undefined) return [`the ${client.name} client never wrote to ${scene.standby}`];
       const last = client.writes.at(-1);
-      const silentMs = clientsStoppedAt - (last?.at ?? 0);
+      const idleMs = clientsStoppedAt - (last?.at ?? 0);
       return [
-        ...unless(
+        ...violationUnless(
           last?.region === scene.standby,
           `the ${client.name} client last wrote to ${last?.region ?? 'an unknown address'}`,
         ),
-        ...unless(silentMs <= RECENT_MS, `the ${client.name} client could not write for the last ${silentMs} ms`),
+        ...violationUnless(idleMs <= RECENT_MS, `the ${client.name} client could not write for the last ${idleMs} ms`),
       ];
     }),
 };
@@ -44,7 +44,7 @@ export const noLateWrites: Check = {
   title: ({ scene }) => `${scene.home} did not acknowledge any writes from these clients after the promotion`,
   violations: (observation) => {
     const late = lateWrites(observation);
-    return unless(late.length === 0, `it acknowledged ${late.length} writes. The first is ${late[0]?.key}`);
+    return violationUnless(late.length === 0, `it acknowledged ${late.length} writes. The first is ${late[0]?.key}`);
   },
 };
 
@@ -55,11 +55,11 @@ export const lossWithinBound: Check = {
   violations: (observation) => {
     const lost = lostWrites(observation);
     if (lost.length === 0) return [];
-    const point = Date.parse(toldIn(observation).recoveryPoint ?? '');
+    const point = Date.parse(getFailoverOutput(observation).recoveryPoint ?? '');
     if (Number.isNaN(point)) return [`${lost.length} writes were lost, but the run did not report a recovery point`];
     return lost.flatMap(({ key, region, at }) => [
-      ...unless(region === observation.scene.home, `${key} was lost, although ${region} acknowledged it`),
-      ...unless(
+      ...violationUnless(region === observation.scene.home, `${key} was lost, although ${region} acknowledged it`),
+      ...violationUnless(
         at >= point,
         `${key} was lost, although it was acknowledged ${point - at} ms before the recovery point`,
       ),
@@ -67,23 +67,26 @@ export const lossWithinBound: Check = {
   },
 };
 
-export const timesToLiveSurvive: Check = {
+export const ttlsPreserved: Check = {
   name: 'times-to-live-survive',
   title: () => 'keys from the old primary kept their TTLs',
   violations: (observation) => {
-    const kept = survivors(observation);
+    const kept = survivingWrites(observation);
     if (kept.length === 0) return ['no keys from the old primary are left to compare'];
     return kept.flatMap(({ key, at }) => {
       const stored = observation.stored.get(key);
       if (!stored) return [];
       const expected = observation.timeToLiveMs - (stored.at - at);
-      const off = Math.abs(stored.timeToLiveMs - expected);
-      return unless(off <= TOLERANCE_MS, `${key} has ${stored.timeToLiveMs} ms left instead of about ${expected} ms`);
+      const driftMs = Math.abs(stored.timeToLiveMs - expected);
+      return violationUnless(
+        driftMs <= TOLERANCE_MS,
+        `${key} has ${stored.timeToLiveMs} ms left instead of about ${expected} ms`,
+      );
     });
   },
 };
 
-interface Told {
+interface RunOutput {
   readonly outage?: { readonly isLossless?: boolean };
   readonly outcome?: string;
   readonly rpoBoundMs?: number;
@@ -91,16 +94,16 @@ interface Told {
 }
 
 /** Returns the outputs of the successful executions in the promoted Region, oldest first. */
-export const outputsIn = ({ entries, scene }: Pick<Observation, 'entries' | 'scene'>): readonly Told[] =>
+export const listRunOutputs = ({ entries, scene }: Pick<Observation, 'entries' | 'scene'>): readonly RunOutput[] =>
   entries
     .filter(({ kind, region, name }) => kind === 'execution' && region === scene.standby && name === 'SUCCEEDED')
-    .map(outputOf);
+    .map(parseOutput);
 
 /** Returns the output of the execution that failed over, which includes the loss. Empty if there is none. */
-export const toldIn = (observation: Pick<Observation, 'entries' | 'scene'>): Told =>
-  outputsIn(observation).findLast(({ outcome }) => outcome === 'lossy') ?? {};
+export const getFailoverOutput = (observation: Pick<Observation, 'entries' | 'scene'>): RunOutput =>
+  listRunOutputs(observation).findLast(({ outcome }) => outcome === 'lossy') ?? {};
 
-const outputOf = ({ detail }: Entry): Told => {
+const parseOutput = ({ detail }: Entry): RunOutput => {
   try {
     return JSON.parse(String(detail?.output));
   } catch {
@@ -108,15 +111,15 @@ const outputOf = ({ detail }: Entry): Told => {
   }
 };
 
-export const nameFollowed: Check = {
+export const dnsTakeoverWorked: Check = {
   name: 'name-followed',
   title: ({ scene }) =>
     `clients that use ${scene.takeoverName} could write again while Route 53's control plane was down`,
   violations: ({ clients, scene, milestones: { flagSeen, healed = Number.POSITIVE_INFINITY } }) => [
-    ...unless(flagSeen !== undefined, 'Route 53 never detected the takeover flag'),
+    ...violationUnless(flagSeen !== undefined, 'Route 53 never detected the takeover flag'),
     ...clients.flatMap((client) =>
-      unless(
-        (outageOf(client, scene).backAt ?? healed) < healed,
+      violationUnless(
+        (measureClientOutage(client, scene).backAt ?? healed) < healed,
         `the ${client.name} client could not write until ${scene.home} had recovered`,
       ),
     ),

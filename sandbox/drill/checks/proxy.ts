@@ -1,6 +1,6 @@
-import { lengthOf } from '../../../report/format.ts';
+import { formatElapsed } from '../../../report/format.ts';
 import { readOutageMs } from '../measure.ts';
-import { type Check, unless } from '../observation.ts';
+import { type Check, violationUnless } from '../observation.ts';
 import { RECENT_MS } from './clients.ts';
 
 const client = 'the client with default settings';
@@ -8,13 +8,19 @@ const client = 'the client with default settings';
 export const proxyFollowed: Check = {
   name: 'proxy-followed',
   title: () => `${client} followed the primary through the proxy`,
-  violations: ({ byDefault, scene, clientsStoppedAt, milestones }) => {
+  violations: ({ defaultClient, scene, clientsStoppedAt, milestones }) => {
     const { began = 0, promotionWritable = clientsStoppedAt, healed = clientsStoppedAt } = milestones;
-    const wrote = (from: number, to: number): boolean => byDefault.some(({ at }) => at >= from && at < to);
+    const wrote = (from: number, to: number): boolean => defaultClient.some(({ at }) => at >= from && at < to);
     return [
-      ...unless(wrote(0, began), `it never wrote to ${scene.home}`),
-      ...unless(wrote(promotionWritable, healed), `it did not write while only ${scene.standby} was accepting writes`),
-      ...unless(wrote(clientsStoppedAt - RECENT_MS, Number.POSITIVE_INFINITY), 'it could not write at the end'),
+      ...violationUnless(wrote(0, began), `it never wrote to ${scene.home}`),
+      ...violationUnless(
+        wrote(promotionWritable, healed),
+        `it did not write while only ${scene.standby} was accepting writes`,
+      ),
+      ...violationUnless(
+        wrote(clientsStoppedAt - RECENT_MS, Number.POSITIVE_INFINITY),
+        'it could not write at the end',
+      ),
     ];
   },
 };
@@ -29,11 +35,11 @@ export const proxyLostNothing: Check = {
     if (scene.kind !== 'loss') return `${client} did not lose any writes`;
     return `${client} did not lose any writes to ${scene.staleReads ? 'a replica or ' : ''}the recovered old primary`;
   },
-  violations: ({ byDefault, stored, scene, milestones: { began = 0, promotionCalled = 0 } }) => {
-    const sinceLoss = scene.staleReads ? began + IN_FLIGHT_MS : promotionCalled;
-    const since = scene.kind === 'loss' ? sinceLoss : 0;
-    const lost = byDefault.filter(({ key, at }) => at >= since && !stored.has(key));
-    return unless(lost.length === 0, `it lost ${lost.length} writes. The first is ${lost[0]?.key}`);
+  violations: ({ defaultClient, stored, scene, milestones: { began = 0, promotionCalled = 0 } }) => {
+    const outageCutoff = scene.staleReads ? began + IN_FLIGHT_MS : promotionCalled;
+    const since = scene.kind === 'loss' ? outageCutoff : 0;
+    const lost = defaultClient.filter(({ key, at }) => at >= since && !stored.has(key));
+    return violationUnless(lost.length === 0, `it lost ${lost.length} writes. The first is ${lost[0]?.key}`);
   },
 };
 
@@ -43,15 +49,15 @@ const READ_OUTAGE_MS = 10_000;
 export const proxyRead: Check = {
   name: 'proxy-read',
   title: () =>
-    `${client} could read during the outage and never waited more than ${lengthOf(READ_OUTAGE_MS)} for a read`,
+    `${client} could read during the outage and never waited more than ${formatElapsed(READ_OUTAGE_MS)} for a read`,
   violations: (observation) => {
     const { milestones, clientsStoppedAt } = observation;
     const { began = clientsStoppedAt, promotionWritable = clientsStoppedAt } = milestones;
     const longestMs = readOutageMs(observation) ?? 0;
     const hasRead = observation.readsAt.some((at) => at > began + IN_FLIGHT_MS && at < promotionWritable);
     return [
-      ...unless(hasRead, 'no replica served a read'),
-      ...unless(longestMs <= READ_OUTAGE_MS, `it could not read for ${lengthOf(longestMs)}`),
+      ...violationUnless(hasRead, 'no replica served a read'),
+      ...violationUnless(longestMs <= READ_OUTAGE_MS, `it could not read for ${formatElapsed(longestMs)}`),
     ];
   },
 };

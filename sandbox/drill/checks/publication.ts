@@ -1,10 +1,10 @@
 import type { Epoch } from '../../../functions/contract/epoch.ts';
 import type { Entry } from '../../history.ts';
-import { type Check, unless } from '../observation.ts';
-import type { Scene } from '../scene.ts';
+import { type Check, violationUnless } from '../observation.ts';
+import type { DrillScene } from '../scene.ts';
 
 /** Formats an epoch as it appears in the TXT record. */
-const said = ({ counter, region }: Epoch): string => `${counter} ${region}`;
+const formatEpoch = ({ counter, region }: Epoch): string => `${counter} ${region}`;
 
 export const parametersAgree: Check = {
   name: 'parameters-agree',
@@ -16,13 +16,13 @@ export const parametersAgree: Check = {
       const record = published[region];
       if (!record) return [`${region} has no valid parameter`];
       return [
-        ...unless(
+        ...violationUnless(
           record.primaryRegion === scene.standby,
           `the parameter in ${region} points to ${record.primaryRegion}`,
         ),
-        ...unless(
-          !reference || said(record.epoch) === said(reference.epoch),
-          `${region} has epoch ${said(record.epoch)}, but ${scene.standby} has ${reference ? said(reference.epoch) : 'none'}`,
+        ...violationUnless(
+          !reference || formatEpoch(record.epoch) === formatEpoch(reference.epoch),
+          `${region} has epoch ${formatEpoch(record.epoch)}, but ${scene.standby} has ${reference ? formatEpoch(reference.epoch) : 'none'}`,
         ),
       ];
     });
@@ -36,24 +36,27 @@ export const recordAgrees: Check = {
     const expected = published[scene.standby];
     if (!expected) return [`${scene.standby} has no valid parameter to compare with`];
     const endpoint = expected.configuration ?? expected.primary;
-    const epoch = said(expected.epoch);
+    const epoch = formatEpoch(expected.epoch);
     return [
-      ...unless(
+      ...violationUnless(
         record.target === endpoint,
         `${scene.record} points to ${record.target ?? 'nothing'}, not to ${endpoint}`,
       ),
-      ...unless(record.epoch === epoch, `${scene.epochRecord} contains ${record.epoch ?? 'nothing'}, not ${epoch}`),
+      ...violationUnless(
+        record.epoch === epoch,
+        `${scene.epochRecord} contains ${record.epoch ?? 'nothing'}, not ${epoch}`,
+      ),
     ];
   },
 };
 
-export const oldPrimaryFollows: Check = {
+export const oldPrimaryRejoined: Check = {
   name: 'old-primary-follows',
   title: ({ scene }) => `${scene.home} replicates from ${scene.standby}`,
   violations: ({ milestones, oldPrimaryLink, scene }) => [
-    ...unless(scene.kind !== 'loss' || milestones.healed !== undefined, `${scene.home} never recovered`),
-    ...unless(milestones.demoted !== undefined, `${scene.home} did not become a secondary`),
-    ...unless(oldPrimaryLink === 'up', `its link to the new primary is ${oldPrimaryLink ?? 'missing'}`),
+    ...violationUnless(scene.kind !== 'loss' || milestones.healed !== undefined, `${scene.home} never recovered`),
+    ...violationUnless(milestones.demoted !== undefined, `${scene.home} did not become a secondary`),
+    ...violationUnless(oldPrimaryLink === 'up', `its link to the new primary is ${oldPrimaryLink ?? 'missing'}`),
   ],
 };
 
@@ -63,19 +66,22 @@ export const oldPrimaryNeverPublishesItself: Check = {
   violations: ({ entries, scene, milestones: { began } }) => {
     const after = entries.filter(({ at }) => began !== undefined && at > began);
     return after.flatMap((entry) => [
-      ...unless(!publishes(entry, scene), `${entry.region} published ${scene.home} as the primary Region`),
-      ...unless(!leadsBack(entry, scene), `the DNS record was changed to point to ${scene.home}`),
+      ...violationUnless(
+        !publishesOldPrimary(entry, scene),
+        `${entry.region} published ${scene.home} as the primary Region`,
+      ),
+      ...violationUnless(!revertsDns(entry, scene), `the DNS record was changed to point to ${scene.home}`),
     ]);
   },
 };
 
-const publishes = ({ name, detail }: Entry, { parameter, home }: Scene): boolean =>
+const publishesOldPrimary = ({ name, detail }: Entry, { parameter, home }: DrillScene): boolean =>
   name === 'ssm:PutParameter' &&
   detail?.parameter === parameter &&
   String(detail.value).includes(`"primaryRegion":"${home}"`);
 
 /** Whether the batch writes an epoch for a Region other than the standby. */
-const leadsBack = ({ name, detail }: Entry, { standby }: Scene): boolean => {
+const revertsDns = ({ name, detail }: Entry, { standby }: DrillScene): boolean => {
   if (name !== 'route53:ChangeResourceRecordSets' || !Array.isArray(detail?.changes)) return false;
   const created = detail.changes.filter(({ action, type }) => action !== 'DELETE' && type === 'TXT');
   return created.some(({ values }) => !String(values).includes(standby));

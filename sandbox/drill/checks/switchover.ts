@@ -1,9 +1,9 @@
-import { isByFunction } from '../../checkers/reading/agreement.ts';
-import { isFollowPage } from '../application/history.ts';
+import { isFunctionPage } from '../../checkers/reading/agreement.ts';
+import { isRolloutCompletePage } from '../application/history.ts';
 import { lostWrites } from '../measure.ts';
-import { type Check, unless } from '../observation.ts';
-import { isVerdict } from '../play.ts';
-import { outputsIn } from './clients.ts';
+import { type Check, violationUnless } from '../observation.ts';
+import { isGameDayResultPage } from '../scenarios.ts';
+import { listRunOutputs } from './clients.ts';
 
 /** Writes are paused during a switchover, so none may be lost. */
 export const nothingLost: Check = {
@@ -13,13 +13,13 @@ export const nothingLost: Check = {
     const lost = lostWrites(observation);
     // The failover in a staged outage is `lossy`, because it is unaware of the pause. The game day's output has the
     // proof.
-    const isProven = outputsIn(observation).some(({ outage }) => outage?.isLossless === true);
+    const isProven = listRunOutputs(observation).some(({ outage }) => outage?.isLossless === true);
     const outcome = isProven
       ? 'lossless'
-      : outputsIn(observation).find((output) => output.outcome !== undefined)?.outcome;
+      : listRunOutputs(observation).find((output) => output.outcome !== undefined)?.outcome;
     return [
-      ...unless(lost.length === 0, `${lost.length} writes were lost. The first is ${lost[0]?.key}`),
-      ...unless(
+      ...violationUnless(lost.length === 0, `${lost.length} writes were lost. The first is ${lost[0]?.key}`),
+      ...violationUnless(
         outcome === 'lossless',
         outcome === undefined ? 'no run ended with an outcome' : `the run ended as ${outcome}`,
       ),
@@ -34,24 +34,24 @@ export const gameDayPassed: Check = {
       ? 'the game day passed: a failover ended its outage, and the primary failed back'
       : 'the game day passed: the test alarm arrived, and the primary switched over and back',
   violations: ({ entries }) => {
-    const verdict = entries.find(isVerdict)?.detail;
-    return unless(
+    const verdict = entries.find(isGameDayResultPage)?.detail;
+    return violationUnless(
       String(verdict?.subject).endsWith('passed'),
       verdict ? String(verdict.message).replaceAll('\n', ' ') : 'no page reported the game day result',
     );
   },
 };
 
-export const peopleReadIt: Check = {
+export const switchoverWasPaged: Check = {
   name: 'people-were-told',
   title: ({ scene }) => `exactly one page reported that the primary moved to ${scene.standby}`,
   violations: ({ entries, milestones: { began } }) => {
     const pages = entries.filter(({ kind, at }) => kind === 'page' && began !== undefined && at >= began);
     // Ignores rollout pages and CloudWatch alarm pages: `primary-down` fires if the move takes a long time.
     const subjects = pages
-      .filter((page) => isByFunction(page) && !isFollowPage(page))
+      .filter((page) => isFunctionPage(page) && !isRolloutCompletePage(page))
       .map(({ detail }) => String(detail?.subject));
-    return unless(
+    return violationUnless(
       subjects.length === 1 && subjects[0]?.startsWith('SWITCHED OVER') === true,
       `the pages were: ${subjects.join('; ') || 'none'}`,
     );

@@ -1,14 +1,14 @@
 import { parseJson } from '../../../functions/contract/parse-json.ts';
-import { whyFailed } from '../../../report/failure.ts';
-import { isByFunction } from '../../checkers/reading/agreement.ts';
-import { isNamed } from '../../faults.ts';
+import { describeRunError } from '../../../report/failure.ts';
+import { isFunctionPage } from '../../checkers/reading/agreement.ts';
+import { matchesHandlerName } from '../../faults.ts';
 import type { Entry } from '../../history.ts';
-import { type Check, unless } from '../observation.ts';
+import { type Check, violationUnless } from '../observation.ts';
 
 const effects = (entries: readonly Entry[], name: string): Entry[] =>
   entries.filter((entry) => entry.kind === 'effect' && entry.name === name);
 
-export const promotedForCause: Check = {
+export const noEarlyPromotion: Check = {
   name: 'promoted-for-cause',
   title: () => 'nothing was promoted before the outage',
   violations: ({ entries, milestones: { began } }) => {
@@ -26,13 +26,13 @@ export const promotedOnce: Check = {
     const accepted = effects(entries, 'elasticache:promotion-accepted').length;
     const promoted = effects(entries, 'elasticache:promoted').length;
     return [
-      ...unless(accepted === 1, `${accepted} promotions were accepted`),
-      ...unless(promoted === 1, `${promoted} promotions took effect`),
+      ...violationUnless(accepted === 1, `${accepted} promotions were accepted`),
+      ...violationUnless(promoted === 1, `${promoted} promotions took effect`),
     ];
   },
 };
 
-export const promotedHeir: Check = {
+export const standbyPromoted: Check = {
   name: 'promoted-heir',
   title: ({ scene }) => `${scene.standby} was promoted`,
   violations: ({ entries, scene }) =>
@@ -49,7 +49,7 @@ export const executionsEnded: Check = {
     const started = all.filter(({ name }) => name === 'RUNNING');
     const ended = all.filter(({ name }) => name !== 'RUNNING');
     return [
-      ...unless(started.length > 0, 'no run was started'),
+      ...violationUnless(started.length > 0, 'no run was started'),
       ...started
         .filter(({ detail }) => !ended.some((end) => end.detail?.execution === detail?.execution))
         .map(({ detail }) => `${detail?.execution} is still running`),
@@ -67,32 +67,32 @@ export const functionsHealthy: Check = {
   violations: ({ entries, scene }) =>
     entries
       .filter(({ kind, region, detail }) => kind === 'function' && region !== scene.home && detail?.functionError)
-      .filter(({ name }) => !(scene.losesRoute53 && isNamed(name, 'UpdateDns')))
-      .map(({ region, name, detail }) => `${name} in ${region}: ${whyItFailed(String(detail?.error))}`),
+      .filter(({ name }) => !(scene.losesRoute53 && matchesHandlerName(name, 'UpdateDns')))
+      .map(({ region, name, detail }) => `${name} in ${region}: ${describeFunctionError(String(detail?.error))}`),
 };
 
 /** The history stores a function's error as the JSON that Lambda returns. */
-const whyItFailed = (answer: string): string => {
-  const { errorType } = Object(parseJson(answer));
-  return typeof errorType === 'string' ? whyFailed({ Error: errorType, Cause: answer }) : answer;
+const describeFunctionError = (payload: string): string => {
+  const { errorType } = Object(parseJson(payload));
+  return typeof errorType === 'string' ? describeRunError({ Error: errorType, Cause: payload }) : payload;
 };
 
-export const peopleWereTold: Check = {
+export const failoverWasPaged: Check = {
   name: 'people-were-told',
   title: ({ scene }) => `${scene.standby} sent pages before and after the failover, and when ${scene.home} recovered`,
   violations: ({ entries, scene, milestones }) => {
-    const { began = Number.POSITIVE_INFINITY, verified, toldFollowing } = milestones;
+    const { began = Number.POSITIVE_INFINITY, verified, rejoinNotified } = milestones;
     const pages = entries
       .filter(({ kind, region, at }) => kind === 'page' && region === scene.standby && at >= began)
-      .filter(isByFunction);
+      .filter(isFunctionPage);
     const after = pages.filter(({ at }) => verified !== undefined && at >= verified);
     return [
-      ...unless(pages.length > after.length, 'no page was sent before the failover completed'),
-      ...unless(
-        after.some(({ at }) => at !== toldFollowing),
+      ...violationUnless(pages.length > after.length, 'no page was sent before the failover completed'),
+      ...violationUnless(
+        after.some(({ at }) => at !== rejoinNotified),
         'no page was sent after the failover',
       ),
-      ...unless(toldFollowing !== undefined, `no page reported that ${scene.home} had rejoined`),
+      ...violationUnless(rejoinNotified !== undefined, `no page reported that ${scene.home} had rejoined`),
     ];
   },
 };

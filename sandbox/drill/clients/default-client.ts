@@ -1,6 +1,6 @@
 import { type Clock, sleep } from '../../clock.ts';
-import { type Client, clientAt, type Endpoint } from './redis-client.ts';
-import type { Acknowledged } from './session-client.ts';
+import { type Client, createDrillClient, type Endpoint } from './redis-client.ts';
+import type { SessionWrite } from './session-client.ts';
 import type { Source, Target } from './sources.ts';
 
 interface Options {
@@ -20,7 +20,7 @@ const pauseMs = 100;
  * Region without failing. When that Region recovers, the old primary acknowledges them before it is demoted.
  */
 export class DefaultClient {
-  readonly acknowledged: Acknowledged[] = [];
+  readonly acknowledged: SessionWrite[] = [];
   /** The time of each successful read. */
   readonly readsAt: number[] = [];
   #redis: Client | undefined;
@@ -50,7 +50,7 @@ export class DefaultClient {
     for (let number = 1; !this.#stopped; number += 1) {
       const target = source.target();
       const address = target && addressOf(target);
-      if (address) this.#redis ??= clientAt(address);
+      if (address) this.#redis ??= createDrillClient(address);
       const key = `drill:default:${number}`;
       const value = String(clock.now());
       void this.#redis?.set(key, value, 'PX', timeToLiveMs).then(

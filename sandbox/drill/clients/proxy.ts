@@ -1,15 +1,15 @@
 import { endpointNames } from '../../aws/services/elasticache/names.ts';
 import { type RunningProxy, startProxy } from '../../proxy.ts';
-import { cacheAccessOf } from '../../world/cache-access.ts';
+import { getSandboxCacheAccess } from '../../world/cache-access.ts';
 import type { World } from '../../world.ts';
-import { serversOf } from '../observe.ts';
-import type { Scene } from '../scene.ts';
+import { getDrillServers } from '../observe.ts';
+import type { DrillScene } from '../scene.ts';
 
 /** Starts HAProxy with the files that `gdf proxy --sandbox` writes for the drill's datastore. */
-export const startProxyIn = (world: World, scene: Scene): Promise<RunningProxy> => {
+export const startDrillProxy = (world: World, scene: DrillScene): Promise<RunningProxy> => {
   const { datastore } = scene;
-  const servers = serversOf(world, scene);
-  const { password, ...access } = cacheAccessOf(servers, world.dns);
+  const servers = getDrillServers(world, scene);
+  const { password, ...access } = getSandboxCacheAccess(servers, world.dns);
   const tls = access.ca !== undefined;
   const members = Object.entries(world.config.datastores[datastore]?.replicationGroups ?? {}).map(([region, id]) => ({
     region,

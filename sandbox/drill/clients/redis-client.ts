@@ -21,7 +21,7 @@ interface Settings {
  * Creates a standalone or cluster client, depending on the endpoint. Error events are ignored, because the failing
  * command reports the error.
  */
-export const clientAt = (
+export const createDrillClient = (
   { host, port, clusterMode, ...access }: Endpoint,
   { redis, cluster }: Settings = {},
 ): Client => {
@@ -36,11 +36,11 @@ export const clientAt = (
  * Settings for the drill's bulk reads and writes, which must not fail on a busy machine. A timer per command would be
  * too slow for a million keys.
  */
-export const inBulk: Settings = {
+export const bulkSettings: Settings = {
   redis: { maxRetriesPerRequest: 1 },
   cluster: { slotsRefreshTimeout: 30_000, clusterRetryStrategy: null },
 };
 
 /** Returns a connection to each shard's primary. */
-export const primariesOf = (client: Client): readonly Redis[] =>
+export const getShardPrimaries = (client: Client): readonly Redis[] =>
   client instanceof Cluster ? client.nodes('master') : [client];

@@ -1,9 +1,9 @@
 import { type Clock, sleep } from '../../clock.ts';
-import { type Client, clientAt, type Endpoint } from './redis-client.ts';
+import { type Client, createDrillClient, type Endpoint } from './redis-client.ts';
 import type { Source, Target } from './sources.ts';
 
 /** A write that a server acknowledged. */
-export interface Acknowledged {
+export interface SessionWrite {
   readonly key: string;
   readonly value: string;
   /** When the acknowledgement arrived, in milliseconds since the epoch. */
@@ -33,7 +33,7 @@ interface Options {
 /** An application that writes sessions sequentially to the primary that its source points to. */
 export class SessionClient {
   readonly name: string;
-  readonly acknowledged: Acknowledged[] = [];
+  readonly acknowledged: SessionWrite[] = [];
   errors = 0;
   readonly #options: Options;
   #connection: { readonly to: string; readonly redis: Client } | undefined;
@@ -47,7 +47,7 @@ export class SessionClient {
     this.#ended = this.#write();
   }
 
-  get last(): Acknowledged | undefined {
+  get last(): SessionWrite | undefined {
     return this.acknowledged.at(-1);
   }
 
@@ -105,14 +105,14 @@ export class SessionClient {
 
 /** Opens a connection that never reconnects automatically. Rejects after the deadline. */
 const connect = async (endpoint: Endpoint, deadlineMs: number): Promise<Client> => {
-  const atOnce = { lazyConnect: true, enableOfflineQueue: false, enableReadyCheck: false };
+  const failFast = { lazyConnect: true, enableOfflineQueue: false, enableReadyCheck: false };
   const deadlines = { connectTimeout: deadlineMs, commandTimeout: deadlineMs };
-  const redis = clientAt(endpoint, {
-    redis: { ...atOnce, ...deadlines, maxRetriesPerRequest: 0, disableClientInfo: true, retryStrategy: () => null },
-    cluster: { ...atOnce, slotsRefreshTimeout: deadlineMs, maxRedirections: 0, clusterRetryStrategy: null },
+  const redis = createDrillClient(endpoint, {
+    redis: { ...failFast, ...deadlines, maxRetriesPerRequest: 0, disableClientInfo: true, retryStrategy: () => null },
+    cluster: { ...failFast, slotsRefreshTimeout: deadlineMs, maxRedirections: 0, clusterRetryStrategy: null },
   });
   try {
-    await within(redis.connect(), deadlineMs);
+    await withTimeout(redis.connect(), deadlineMs);
     return redis;
   } catch (error) {
     redis.disconnect();
@@ -121,14 +121,14 @@ const connect = async (endpoint: Endpoint, deadlineMs: number): Promise<Client> 
 };
 
 /** An unreachable Region neither accepts nor refuses a connection, so the handshake needs its own deadline. */
-const within = async (work: Promise<unknown>, ms: number): Promise<void> => {
+const withTimeout = async (work: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
+  const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`no connection within ${ms} ms`)), ms);
   });
   work.catch(() => {});
   try {
-    await Promise.race([work, late]);
+    await Promise.race([work, timeout]);
   } finally {
     clearTimeout(timer);
   }

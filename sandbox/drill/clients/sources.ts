@@ -16,7 +16,7 @@ export interface Source {
 }
 
 /** Runs `work` repeatedly. `work` returns the delay until its next run. The returned function stops the loop. */
-export const every = (clock: Clock, work: () => Promise<number>): (() => void) => {
+export const repeatWithDelay = (clock: Clock, work: () => Promise<number>): (() => void) => {
   let stopped = false;
   let cancel = (): void => {};
   const round = (): void => {
@@ -41,24 +41,24 @@ interface ParameterOptions {
 
 /** Reads the published endpoint from every member Region and follows the highest epoch seen so far. */
 export const parameterSource = ({ stores, parameter, pollMs, clock }: ParameterOptions): Source => {
-  let newest: PublishedEndpoint | undefined;
+  let latest: PublishedEndpoint | undefined;
   const read = async (store: SSMClient): Promise<void> => {
     try {
       const { Parameter } = await store.send(new GetParameterCommand({ Name: parameter }));
       const record = PublishedEndpoint.parse(JSON.parse(Parameter?.Value ?? ''));
-      if (!newest || isNewer(record, newest)) newest = record;
+      if (!latest || isNewer(record, latest)) latest = record;
     } catch {
       // The Region is unreachable or has not published yet. Rely on the other Regions and the next poll.
     }
   };
-  const stop = every(clock, async () => {
+  const stop = repeatWithDelay(clock, async () => {
     await Promise.all(stores.map(read));
     return pollMs;
   });
   return {
     target: () => {
-      const host = newest?.configuration ?? newest?.primary;
-      return newest && host !== undefined ? { host, port: newest.port } : undefined;
+      const host = latest?.configuration ?? latest?.primary;
+      return latest && host !== undefined ? { host, port: latest.port } : undefined;
     },
     stop: () => {
       stop();
@@ -92,7 +92,7 @@ export const recordSource = ({ record, name, port, server, deadlineMs, clock }: 
   resolver.setServers([server]);
   let address: string | undefined;
   let isReady = name === undefined;
-  const stop = every(clock, async () => {
+  const stop = repeatWithDelay(clock, async () => {
     try {
       isReady ||= (await resolver.resolveCname(name ?? record)).includes(record);
       if (!isReady) return 1000;

@@ -3,16 +3,16 @@ import { SSMClient } from '@aws-sdk/client-ssm';
 import { HttpRequest } from '@smithy/core/protocols';
 import type { Pluggable } from '@smithy/types';
 import { clientErrors, type World } from '../../world.ts';
-import type { Scene } from '../scene.ts';
+import type { DrillScene } from '../scene.ts';
 import { clientSettings } from '../settings.ts';
 import { DefaultClient } from './default-client.ts';
 import { SessionClient } from './session-client.ts';
-import { every, parameterSource, recordSource, type Source, type Target } from './sources.ts';
+import { parameterSource, recordSource, repeatWithDelay, type Source, type Target } from './sources.ts';
 
 export interface Clients {
   readonly all: readonly SessionClient[];
   /** Only checked when it is behind the proxy. Otherwise it demonstrates how many writes the default settings lose. */
-  readonly byDefault: DefaultClient;
+  readonly defaultClient: DefaultClient;
   readonly stop: () => Promise<void>;
 }
 
@@ -22,18 +22,18 @@ export interface Clients {
  */
 export const startClients = (
   world: World,
-  scene: Scene & { readonly proxyPort?: number | undefined },
+  scene: DrillScene & { readonly proxyPort?: number | undefined },
   random: () => number,
 ): Clients => {
   const { clock, history } = world;
-  const { clientsAt, datastore, proxyPort } = scene;
+  const { clientRegion, datastore, proxyPort } = scene;
   const servers = world.redis.get(datastore);
   if (!servers) throw new RangeError(`the sandbox has no servers for ${datastore}`);
   const { port } = servers;
   const { pollMs, deadlineMs } = clientSettings;
 
   const addressOf = (target: Target) => {
-    const address = servers.addressFor(clientsAt, target.host, target.port);
+    const address = servers.addressFor(clientRegion, target.host, target.port);
     return address && { ...address, ...servers.clientOptions, clusterMode: servers.clusterMode };
   };
   const start = (name: string, source: Source): SessionClient =>
@@ -45,11 +45,11 @@ export const startClients = (
       random,
       addressOf,
       onChange: (state, host) =>
-        history.append({ kind: 'client', region: clientsAt, name, detail: { state, ...(host && { host }) } }),
+        history.append({ kind: 'client', region: clientRegion, name, detail: { state, ...(host && { host }) } }),
     });
   const stores = scene.members.map((region) => {
     const store = new SSMClient(awsOptions(world, region));
-    store.middlewareStack.use(calledFrom(clientsAt));
+    store.middlewareStack.use(originHeaderPlugin(clientRegion));
     return store;
   });
   const server = `${world.dns.host}:${world.dnsPort}`;
@@ -59,7 +59,7 @@ export const startClients = (
     start('record', recordSource({ record: scene.record, name: scene.takeoverName, port, server, deadlineMs, clock })),
   ];
   const metrics = all.map((client) => publishErrors(world, scene, client));
-  const byDefault = new DefaultClient({
+  const defaultClient = new DefaultClient({
     source: published,
     addressOf: proxyPort
       ? () => ({ host: '127.0.0.1', port: proxyPort, password: servers.clientOptions.password })
@@ -70,10 +70,10 @@ export const startClients = (
   });
   return {
     all,
-    byDefault,
+    defaultClient,
     stop: async () => {
       for (const stop of metrics) stop();
-      await Promise.all([...all, byDefault].map((client) => client.stop()));
+      await Promise.all([...all, defaultClient].map((client) => client.stop()));
     },
   };
 };
@@ -82,17 +82,23 @@ export const startClients = (
  * Publishes a client's new error count, even if it is 0, to the metric that the client alarm watches. The returned
  * function stops publishing.
  */
-const publishErrors = (world: World, scene: Scene, client: SessionClient): (() => void) => {
-  const cloudwatch = new CloudWatchClient(awsOptions(world, scene.clientsAt));
-  cloudwatch.middlewareStack.use(calledFrom(scene.clientsAt));
+const publishErrors = (world: World, scene: DrillScene, client: SessionClient): (() => void) => {
+  const cloudwatch = new CloudWatchClient(awsOptions(world, scene.clientRegion));
+  cloudwatch.middlewareStack.use(originHeaderPlugin(scene.clientRegion));
   const { Namespace, MetricName, Dimensions } = clientErrors(scene.datastore);
-  let counted = client.errors;
-  const stop = every(world.clock, async () => {
+  let reportedErrors = client.errors;
+  const stop = repeatWithDelay(world.clock, async () => {
     const errors = client.errors;
-    const datum = { MetricName, Dimensions, Value: errors - counted, Unit: 'Count' as const, StorageResolution: 1 };
+    const datum = {
+      MetricName,
+      Dimensions,
+      Value: errors - reportedErrors,
+      Unit: 'Count' as const,
+      StorageResolution: 1,
+    };
     try {
       await cloudwatch.send(new PutMetricDataCommand({ Namespace, MetricData: [datum] }));
-      counted = errors;
+      reportedErrors = errors;
     } catch {
       // The next value includes these errors.
     }
@@ -116,7 +122,7 @@ const awsOptions = ({ endpoint }: World, region: string) => {
 };
 
 /** Adds the header that specifies a request's simulated origin. */
-const calledFrom = <Input extends object, Output extends object>(region: string): Pluggable<Input, Output> => ({
+const originHeaderPlugin = <Input extends object, Output extends object>(region: string): Pluggable<Input, Output> => ({
   applyToStack: (stack) =>
     stack.add(
       (next) => (args) => {

@@ -4,32 +4,32 @@ import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { names } from '../../../functions/contract/names.ts';
 import { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { World } from '../../world.ts';
-import { type Client, clientAt, inBulk } from '../clients/redis-client.ts';
-import { unanswered } from '../unanswered.ts';
+import { bulkSettings, type Client, createDrillClient } from '../clients/redis-client.ts';
+import { redisFailureError } from '../redis-failure.ts';
 
 /** Connects to a cache as its clients do, through a Region's published endpoint. */
-export const withPublished = async <T>(
+export const withPublishedClient = async <T>(
   world: World,
   { cache, region }: { cache: string; region: string },
   work: (client: Client) => Promise<T>,
 ): Promise<T> => {
-  const record = await published(world, { cache, region });
+  const record = await waitForPublishedEndpoint(world, { cache, region });
   const resolver = new Resolver();
   resolver.setServers([`127.0.0.1:${world.dnsPort}`]);
   const [host = ''] = await resolver.resolve4(record.configuration ?? record.primary ?? '');
   const address = { host, port: record.port };
   const clusterMode = record.configuration !== undefined;
-  const client = clientAt({ ...address, ...world.clientOptionsAt(address), clusterMode }, inBulk);
+  const client = createDrillClient({ ...address, ...world.clientOptionsAt(address), clusterMode }, bulkSettings);
   try {
     return await work(client);
   } catch (cause) {
-    throw unanswered(cause);
+    throw redisFailureError(cause);
   } finally {
     client.disconnect();
   }
 };
 
-const published = async (
+const waitForPublishedEndpoint = async (
   world: World,
   { cache, region }: { cache: string; region: string },
 ): Promise<PublishedEndpoint> => {

@@ -1,10 +1,10 @@
 import type { Kind } from '../../../functions/contract/backups.ts';
-import type { Measured } from '../../../functions/contract/restore-checks.ts';
+import type { TestMeasurements } from '../../../functions/contract/restore-checks.ts';
 import type { Report } from '../../../report/contract.ts';
-import { reportOf as pageOf } from '../../../report/main.ts';
+import { buildReport as pageOf } from '../../../report/main.ts';
 import { readSource } from '../../../report/read-source.ts';
 import type { World } from '../../world.ts';
-import { restartRanEarly } from '../application/drilled-application.ts';
+import { earlyRestartNote } from '../application/drill-application.ts';
 import type { ApplicationReport } from '../application/observed.ts';
 import { rolloutDelays } from '../settings.ts';
 import type { Comparison } from './dataset.ts';
@@ -12,17 +12,17 @@ import type { Comparison } from './dataset.ts';
 /** The simulated ElastiCache delays in a restore, in milliseconds. Every report lists them. */
 export const restoreDelays = { snapshot: 5_000, exportSnapshot: 5_000, createCluster: 20_000, deleteCluster: 2_000 };
 
-const ofElastiCache = [
+const elasticacheDelays = [
   { what: 'to take a backup', ms: restoreDelays.snapshot },
   { what: 'to export it to S3', ms: restoreDelays.exportSnapshot },
   { what: 'to create a cluster. AWS takes minutes, and longer for more data', ms: restoreDelays.createCluster },
 ];
 
-export const serverlessIsAssumed =
+export const serverlessCaveat =
   'A single server simulated the serverless cache. Only a restore test in your account shows whether AWS loads such a backup.';
 
 /** The result of a restore or a restore test. Only a real restore compares the keys. */
-export interface Played extends Partial<Comparison> {
+export interface RestoreDrillOutcome extends Partial<Comparison> {
   /** The Region that was lost. Absent in a test. */
   readonly lost?: string;
   readonly askedAt: number;
@@ -34,13 +34,13 @@ export interface Played extends Partial<Comparison> {
   /** `restoreMs` minus the time that ElastiCache spent creating and loading the cluster. */
   readonly ownMs: number;
   /** The measurements that a restore test reported. */
-  readonly measured?: Measured;
+  readonly measured?: TestMeasurements;
   /** The unmodified application, if the cache has ECS services. */
   readonly application?: ApplicationReport;
   readonly checks: Report['checks'];
 }
 
-interface Told extends Played {
+interface RestoreDrillDetails extends RestoreDrillOutcome {
   readonly cache: string;
   /** Absent for a replication group. */
   readonly kind?: Kind | undefined;
@@ -52,24 +52,27 @@ interface Told extends Played {
  * The `drill-report.json` of a restore drill. Every value was measured in this run, except for those listed in
  * `simulated`.
  */
-export interface RestoreDrillReport extends Told {
+export interface RestoreDrillReport extends RestoreDrillDetails {
   readonly version: 1;
   /** Whether every check passed. Matches the exit status. */
   readonly held: boolean;
-  readonly simulated: typeof ofElastiCache;
+  readonly simulated: typeof elasticacheDelays;
   /** The data behind drill-report.html. */
   readonly incident: Report;
 }
 
-export interface Drilled {
+export interface RestoreDrillResult {
   readonly report: RestoreDrillReport;
   readonly html: string;
 }
 
 /** Reads the run through the SDK, as `gdf report` does in AWS, and adds the drill's checks. */
-export const reportOf = async (world: World, told: Told): Promise<Drilled> => {
-  const { cache, restoredIn, lost, execution, askedAt, checks, application } = told;
-  const simulated = [...ofElastiCache, ...(application ? rolloutDelays.map(({ what, ms }) => ({ what, ms })) : [])];
+export const buildRestoreDrillReport = async (
+  world: World,
+  details: RestoreDrillDetails,
+): Promise<RestoreDrillResult> => {
+  const { cache, restoredIn, lost, execution, askedAt, checks, application } = details;
+  const simulated = [...elasticacheDelays, ...(application ? rolloutDelays.map(({ what, ms }) => ({ what, ms })) : [])];
   const ecsServices = world.config.backups?.[cache]?.ecsServices;
   const subject = {
     connect: world.client,
@@ -87,13 +90,13 @@ export const reportOf = async (world: World, told: Told): Promise<Drilled> => {
     checks,
     simulated: [
       ...simulated.map(({ what, ms }) => `${ms / 1000} s ${what}.`),
-      ...(application ? [restartRanEarly] : []),
-      ...(told.kind === 'serverless' ? [serverlessIsAssumed] : []),
+      ...(application ? [earlyRestartNote] : []),
+      ...(details.kind === 'serverless' ? [serverlessCaveat] : []),
     ],
   };
   const { html, json } = pageOf({ ...source, endpoint: world.endpoint, observed });
   return {
     html,
-    report: { version: 1, held: checks.every(({ passed }) => passed), ...told, simulated, incident: json },
+    report: { version: 1, held: checks.every(({ passed }) => passed), ...details, simulated, incident: json },
   };
 };

@@ -1,8 +1,8 @@
 import type { Line } from '../../../cli/text.ts';
-import { restartRanEarly } from '../application/drilled-application.ts';
+import { earlyRestartNote } from '../application/drill-application.ts';
 import { applicationLines } from '../application/observed.ts';
 import { checkLines, timedLine } from '../summary.ts';
-import { type RestoreDrillReport, serverlessIsAssumed } from './report.ts';
+import { type RestoreDrillReport, serverlessCaveat } from './report.ts';
 
 /** Formats the report for the terminal. Pure. */
 export const restoreSummary = (report: RestoreDrillReport): readonly Line[] => {
@@ -24,8 +24,8 @@ export const restoreSummary = (report: RestoreDrillReport): readonly Line[] => {
     '',
     'These AWS delays were simulated, not measured:',
     ...simulated.map(({ what, ms }) => timedLine(ms, what)),
-    ...(application ? [restartRanEarly] : []),
-    ...(report.kind === 'serverless' ? [serverlessIsAssumed] : []),
+    ...(application ? [earlyRestartNote] : []),
+    ...(report.kind === 'serverless' ? [serverlessCaveat] : []),
     '',
     `${checks.filter(({ passed }) => passed).length} of ${checks.length} checks passed.`,
   ];

@@ -1,18 +1,25 @@
-import { arn, onAll, type Row, type Rows, textOf, textsOf } from './row.ts';
+import {
+  arn,
+  getInputString,
+  getInputStrings,
+  onAllResources,
+  type PermissionRow,
+  type PermissionTable,
+} from './row.ts';
 
 const lastPart = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1);
 
 /** Clusters and services can be specified by name or ARN. */
-const onServices: Row = (input, site) => {
-  const cluster = lastPart(textOf(input, 'cluster') ?? 'default');
-  const services = [...textsOf(input, 'services'), textOf(input, 'service') ?? []].flat();
-  return services.map((service) => arn(site, 'ecs', `service/${cluster}/${lastPart(service)}`));
+const onServices: PermissionRow = (input, call) => {
+  const cluster = lastPart(getInputString(input, 'cluster') ?? 'default');
+  const services = [...getInputStrings(input, 'services'), getInputString(input, 'service') ?? []].flat();
+  return services.map((service) => arn(call, 'ecs', `service/${cluster}/${lastPart(service)}`));
 };
 
 /** https://docs.aws.amazon.com/service-authorization/latest/reference/list_amazonelasticcontainerservice.html */
-export const containers: Rows = {
+export const containers: PermissionTable = {
   'ecs:DescribeServices': onServices,
   'ecs:ListServiceDeployments': onServices,
   'ecs:UpdateService': onServices,
-  'ecs:DescribeTaskDefinition': onAll,
+  'ecs:DescribeTaskDefinition': onAllResources,
 };

@@ -1,33 +1,50 @@
-import type { Site } from '../actions.ts';
-import { arn, type Input, onAll, onArn, type Row, type Rows, recordsOf, textOf, textsOf, unique } from './row.ts';
+import type { IamCallContext } from '../actions.ts';
+import {
+  arn,
+  getInputRecords,
+  getInputString,
+  getInputStrings,
+  type Input,
+  onAllResources,
+  onArn,
+  type PermissionRow,
+  type PermissionTable,
+  unique,
+} from './row.ts';
 
-const onAlarms: Row = (input, site) =>
-  [...textsOf(input, 'AlarmNames'), textOf(input, 'AlarmName') ?? []]
+const onAlarms: PermissionRow = (input, call) =>
+  [...getInputStrings(input, 'AlarmNames'), getInputString(input, 'AlarmName') ?? []]
     .flat()
-    .map((name) => arn(site, 'cloudwatch', `alarm:${name}`));
+    .map((name) => arn(call, 'cloudwatch', `alarm:${name}`));
 
 /** https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/iam-cw-condition-keys-alarm-actions.html */
 const putAlarm =
-  (action: string): Row =>
-  (input, site) => {
+  (action: string): PermissionRow =>
+  (input, call) => {
     const members = ['AlarmActions', 'OKActions', 'InsufficientDataActions'];
-    const conditions = { 'cloudwatch:AlarmActions': members.flatMap((member) => textsOf(input, member)) };
-    return [{ action, resources: [arn(site, 'cloudwatch', `alarm:${textOf(input, 'AlarmName') ?? '*'}`)], conditions }];
+    const conditions = { 'cloudwatch:AlarmActions': members.flatMap((member) => getInputStrings(input, member)) };
+    return [
+      {
+        action,
+        resources: [arn(call, 'cloudwatch', `alarm:${getInputString(input, 'AlarmName') ?? '*'}`)],
+        conditions,
+      },
+    ];
   };
 
-const cloudwatch: Rows = {
+const cloudwatch: PermissionTable = {
   'monitoring:PutMetricData': (input) => {
-    const conditions = { 'cloudwatch:namespace': textOf(input, 'Namespace') ?? '' };
+    const conditions = { 'cloudwatch:namespace': getInputString(input, 'Namespace') ?? '' };
     return [{ action: 'cloudwatch:PutMetricData', resources: ['*'], conditions }];
   },
-  'monitoring:GetMetricData': onAll,
-  'monitoring:GetMetricStatistics': onAll,
-  'monitoring:ListMetrics': onAll,
+  'monitoring:GetMetricData': onAllResources,
+  'monitoring:GetMetricStatistics': onAllResources,
+  'monitoring:ListMetrics': onAllResources,
   // The resource is always `alarm:*`, regardless of the alarms in the request. Composite alarms require permission on
   // `*`: `call.allows('*')`.
-  'monitoring:DescribeAlarms': (_, site) => [arn(site, 'cloudwatch', 'alarm:*')],
+  'monitoring:DescribeAlarms': (_, call) => [arn(call, 'cloudwatch', 'alarm:*')],
   // Without permission on `*`, the history of composite alarms is omitted.
-  'monitoring:DescribeAlarmHistory': onAll,
+  'monitoring:DescribeAlarmHistory': onAllResources,
   'monitoring:SetAlarmState': onAlarms,
   'monitoring:PutMetricAlarm': putAlarm('cloudwatch:PutMetricAlarm'),
   'monitoring:PutCompositeAlarm': putAlarm('cloudwatch:PutCompositeAlarm'),
@@ -40,50 +57,53 @@ const cloudwatch: Rows = {
  * A function is specified by name, ARN or `account:function:name`, each with an optional qualifier. Versions and
  * aliases are separate resources. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html
  */
-const functionArn = (input: Input, site: Site): string => {
-  const name = textOf(input, 'FunctionName') ?? '*';
-  const [, region, account, bare = name, inName] =
+const functionArn = (input: Input, call: IamCallContext): string => {
+  const name = getInputString(input, 'FunctionName') ?? '*';
+  const [, region, account, bare = name, nameQualifier] =
     /^(?:arn:aws:lambda:([^:]*):)?(?:([^:]*):function:)?([^:]+)(?::(.+))?$/.exec(name) ?? [];
-  const qualifier = textOf(input, 'Qualifier') ?? inName;
-  const place = { ...site, region: region ?? site.region, account: account ?? site.account };
-  return arn(place, 'lambda', `function:${bare}${qualifier === undefined ? '' : `:${qualifier}`}`);
+  const qualifier = getInputString(input, 'Qualifier') ?? nameQualifier;
+  const scope = { ...call, region: region ?? call.region, account: account ?? call.account };
+  return arn(scope, 'lambda', `function:${bare}${qualifier === undefined ? '' : `:${qualifier}`}`);
 };
 
-const lambda: Rows = {
-  'lambda:Invoke': (input, site) => [{ action: 'lambda:InvokeFunction', resources: [functionArn(input, site)] }],
-  'lambda:GetFunction': (input, site) => [functionArn(input, site)],
-  'lambda:GetFunctionConfiguration': (input, site) => [functionArn(input, site)],
-  'lambda:GetFunctionConcurrency': (input, site) => [functionArn(input, site)],
-  'lambda:GetAlias': (input, site) => [functionArn(input, site)],
-  'lambda:GetRuntimeManagementConfig': (input, site) => [functionArn(input, site)],
-  'lambda:GetAccountSettings': onAll,
-  'lambda:ListFunctions': onAll,
+const lambda: PermissionTable = {
+  'lambda:Invoke': (input, call) => [{ action: 'lambda:InvokeFunction', resources: [functionArn(input, call)] }],
+  'lambda:GetFunction': (input, call) => [functionArn(input, call)],
+  'lambda:GetFunctionConfiguration': (input, call) => [functionArn(input, call)],
+  'lambda:GetFunctionConcurrency': (input, call) => [functionArn(input, call)],
+  'lambda:GetAlias': (input, call) => [functionArn(input, call)],
+  'lambda:GetRuntimeManagementConfig': (input, call) => [functionArn(input, call)],
+  'lambda:GetAccountSettings': onAllResources,
+  'lambda:ListFunctions': onAllResources,
 };
 
-const logs: Rows = {
+const logs: PermissionTable = {
   // An action on a log group is also authorised against the group's streams, which is why resources end in `:*`.
-  'logs:FilterLogEvents': (input, site) => {
-    const identifier = textOf(input, 'logGroupIdentifier')?.replace(/^arn:.*:log-group:([^:]+).*$/, '$1');
-    return [arn(site, 'logs', `log-group:${textOf(input, 'logGroupName') ?? identifier ?? '*'}:log-stream:`)];
+  'logs:FilterLogEvents': (input, call) => {
+    const identifier = getInputString(input, 'logGroupIdentifier')?.replace(/^arn:.*:log-group:([^:]+).*$/, '$1');
+    return [arn(call, 'logs', `log-group:${getInputString(input, 'logGroupName') ?? identifier ?? '*'}:log-stream:`)];
   },
-  'logs:DescribeLogGroups': onAll,
+  'logs:DescribeLogGroups': onAllResources,
 };
 
-const messages: Rows = {
-  'sns:Publish': (input) => [textOf(input, 'TopicArn') ?? textOf(input, 'TargetArn') ?? '*'],
+const messages: PermissionTable = {
+  'sns:Publish': (input) => [getInputString(input, 'TopicArn') ?? getInputString(input, 'TargetArn') ?? '*'],
   'sns:ListSubscriptionsByTopic': onArn('TopicArn'),
   'sns:GetTopicAttributes': onArn('TopicArn'),
-  'sns:ListTopics': onAll,
-  'sqs:SendMessageBatch': (input, site) => [
-    { action: 'sqs:SendMessage', resources: [arn(site, 'sqs', textOf(input, 'QueueUrl')?.split('/').at(-1) ?? '*')] },
+  'sns:ListTopics': onAllResources,
+  'sqs:SendMessageBatch': (input, call) => [
+    {
+      action: 'sqs:SendMessage',
+      resources: [arn(call, 'sqs', getInputString(input, 'QueueUrl')?.split('/').at(-1) ?? '*')],
+    },
   ],
-  'events:PutEvents': (input, site) => {
-    const entries = recordsOf(input, 'Entries');
-    const buses = unique(entries.map((entry) => textOf(entry, 'EventBusName') ?? 'default'));
-    const resources = buses.map((bus) => (bus.startsWith('arn:') ? bus : arn(site, 'events', `event-bus/${bus}`)));
+  'events:PutEvents': (input, call) => {
+    const entries = getInputRecords(input, 'Entries');
+    const buses = unique(entries.map((entry) => getInputString(entry, 'EventBusName') ?? 'default'));
+    const resources = buses.map((bus) => (bus.startsWith('arn:') ? bus : arn(call, 'events', `event-bus/${bus}`)));
     const conditions = {
-      'events:source': unique(entries.map((entry) => textOf(entry, 'Source'))),
-      'events:detail-type': unique(entries.map((entry) => textOf(entry, 'DetailType'))),
+      'events:source': unique(entries.map((entry) => getInputString(entry, 'Source'))),
+      'events:detail-type': unique(entries.map((entry) => getInputString(entry, 'DetailType'))),
     };
     return [{ action: 'events:PutEvents', resources, conditions }];
   },
@@ -95,10 +115,12 @@ const messages: Rows = {
  * A token does not identify its state machine, but the sandbox can look it up. An unknown token requires permission on
  * `*`.
  */
-const onToken: Row = (input, { stateMachineOf }) => [stateMachineOf?.(textOf(input, 'taskToken') ?? '') ?? '*'];
+const onToken: PermissionRow = (input, { stateMachineOf }) => [
+  stateMachineOf?.(getInputString(input, 'taskToken') ?? '') ?? '*',
+];
 
-const states: Rows = {
-  'states:ListStateMachines': onAll,
+const states: PermissionTable = {
+  'states:ListStateMachines': onAllResources,
   'states:DescribeStateMachine': onArn('stateMachineArn'),
   'states:StartExecution': onArn('stateMachineArn'),
   'states:ListExecutions': onArn('stateMachineArn'),
@@ -113,4 +135,4 @@ const states: Rows = {
 };
 
 /** The permissions for workflow, alarm and messaging operations. */
-export const runtime: Rows = { ...cloudwatch, ...lambda, ...logs, ...messages, ...states };
+export const runtime: PermissionTable = { ...cloudwatch, ...lambda, ...logs, ...messages, ...states };

@@ -5,7 +5,7 @@ import { format } from 'node:util';
 import type { InvokeMessage } from './protocol.ts';
 
 /** The context object of one invocation: https://docs.aws.amazon.com/lambda/latest/dg/nodejs-context.html */
-export const contextOf = ({ requestId, remainingMs, functionArn }: InvokeMessage): object => {
+export const createInvocationContext = ({ requestId, remainingMs, functionArn }: InvokeMessage): object => {
   const deadline = performance.now() + remainingMs;
   const { env } = process;
   return {
@@ -27,9 +27,11 @@ export const loadHandler = async (codeDirectory: string, handler: string): Promi
   const base = path.basename(handler);
   const dot = base.indexOf('.');
   const module = path.join(path.dirname(handler), base.slice(0, dot));
-  const file = ['.js', '.mjs', '.cjs'].map((end) => path.join(codeDirectory, module + end)).find(existsSync);
+  const file = ['.js', '.mjs', '.cjs']
+    .map((extension) => path.join(codeDirectory, module + extension))
+    .find(existsSync);
   if (dot < 1 || !file) throw runtimeError('Runtime.ImportModuleError', `Error: Cannot find module '${module}'`);
-  const found = member(await importFile(file), base.slice(dot + 1));
+  const found = getExport(await importFile(file), base.slice(dot + 1));
   if (typeof found !== 'function')
     throw runtimeError('Runtime.HandlerNotFound', `${handler} is undefined or not exported`);
   if (found.length >= 3)
@@ -50,9 +52,9 @@ const importFile = async (file: string): Promise<object> => {
   }
 };
 
-const member = (module: object, name: string): unknown => {
-  const own = Reflect.get(module, name);
-  if (own !== undefined) return own;
+const getExport = (module: object, name: string): unknown => {
+  const namedExport = Reflect.get(module, name);
+  if (namedExport !== undefined) return namedExport;
   const fallback: unknown = Reflect.get(module, 'default');
   return typeof fallback === 'object' && fallback !== null ? Reflect.get(fallback, name) : undefined;
 };
@@ -76,7 +78,7 @@ export const runtimeError = (name: string, message: string): Error => {
   return error;
 };
 
-type Say = (line: string) => void;
+type EmitLine = (line: string) => void;
 
 const LEVELS = {
   log: 'INFO',
@@ -92,22 +94,22 @@ const LEVELS = {
  * Captures a function's output. Each `console` call becomes one log event in the text format of Lambda's Node runtime
  * (time, request id, level, message). Stream output is passed on unchanged, line by line.
  */
-export const replaceConsole = (say: Say, requestId: () => string | undefined): void => {
+export const replaceConsole = (emit: EmitLine, requestId: () => string | undefined): void => {
   for (const [method, level] of Object.entries(LEVELS))
     Object.assign(console, {
       [method]: (...args: unknown[]) =>
-        say([new Date().toISOString(), requestId() ?? 'undefined', level, format(...args)].join('\t')),
+        emit([new Date().toISOString(), requestId() ?? 'undefined', level, format(...args)].join('\t')),
     });
-  for (const stream of [process.stdout, process.stderr]) Object.assign(stream, { write: lineWriter(say) });
+  for (const stream of [process.stdout, process.stderr]) Object.assign(stream, { write: lineWriter(emit) });
 };
 
 /** Creates a stream `write` function that emits complete lines. A partial last line is buffered. */
-const lineWriter = (say: Say) => {
+const lineWriter = (emit: EmitLine) => {
   let rest = '';
   return (chunk: string | Uint8Array, ...others: unknown[]): boolean => {
     const lines = (rest + (typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString('utf8'))).split('\n');
     rest = lines.pop() ?? '';
-    for (const line of lines) say(line);
+    for (const line of lines) emit(line);
     const callback = others.at(-1);
     if (typeof callback === 'function') process.nextTick(() => callback());
     return true;

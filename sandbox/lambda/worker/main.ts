@@ -2,7 +2,14 @@
 import module from 'node:module';
 import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
-import { contextOf, failurePayload, type Handler, loadHandler, replaceConsole, runtimeError } from './handler.ts';
+import {
+  createInvocationContext,
+  failurePayload,
+  type Handler,
+  loadHandler,
+  replaceConsole,
+  runtimeError,
+} from './handler.ts';
 import type { InvokeMessage, WorkerMessage, WorkerStart } from './protocol.ts';
 
 const { codeDirectory, handler }: WorkerStart = workerData;
@@ -38,7 +45,7 @@ const run = async (handle: Handler, message: InvokeMessage): Promise<void> => {
   requestId = message.requestId;
   process.env._X_AMZN_TRACE_ID = message.traceId;
   try {
-    const result = await handle(JSON.parse(message.payload), contextOf(message));
+    const result = await handle(JSON.parse(message.payload), createInvocationContext(message));
     post({ kind: 'result', payload: JSON.stringify(result) ?? 'null', heapMb: heapMb() });
   } catch (error) {
     fail('Invoke Error', { error, fatal: false });

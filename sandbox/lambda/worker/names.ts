@@ -2,7 +2,7 @@ import type { LookupAddress } from 'node:dns';
 import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { callbackify, promisify } from 'node:util';
-import type { Ask } from './protocol.ts';
+import type { QueryNetwork } from './protocol.ts';
 import { notFound } from './route.ts';
 
 interface LookupOptions {
@@ -11,18 +11,18 @@ interface LookupOptions {
 }
 
 /** Redirects all of Node's name resolution APIs to the sandbox's DNS. */
-export const replaceDns = (ask: Ask): void => {
-  const lookupAll = createLookup(ask);
-  const promised = async (hostname: string, given?: number | LookupOptions | null) => {
-    const options = typeof given === 'number' ? { family: given } : (given ?? {});
+export const replaceDns = (queryNetwork: QueryNetwork): void => {
+  const lookupAll = createLookup(queryNetwork);
+  const lookupAsync = async (hostname: string, rawOptions?: number | LookupOptions | null) => {
+    const options = typeof rawOptions === 'number' ? { family: rawOptions } : (rawOptions ?? {});
     const all = await lookupAll(hostname, options);
     return options.all ? all : all[0];
   };
   const lookup = (hostname: string, ...rest: unknown[]): void => {
     const callback = rest.pop();
     if (typeof callback !== 'function') throw new TypeError('dns.lookup needs a callback');
-    const [given] = rest;
-    const options = typeof given === 'number' ? { family: given } : { ...(given ?? {}) };
+    const [rawOptions] = rest;
+    const options = typeof rawOptions === 'number' ? { family: rawOptions } : { ...(rawOptions ?? {}) };
     const done = (error: Error | null, all: readonly LookupAddress[] = []): void => {
       if (error) callback(error);
       else if ('all' in options && options.all) callback(null, all);
@@ -30,21 +30,21 @@ export const replaceDns = (ask: Ask): void => {
     };
     callbackify(lookupAll)(hostname, options, done);
   };
-  Object.assign(lookup, { [promisify.custom]: promised });
-  const methods = resolverMethods(ask);
+  Object.assign(lookup, { [promisify.custom]: lookupAsync });
+  const methods = resolverMethods(queryNetwork);
   Object.assign(dns, methods.callbacks, { lookup, Resolver: Resolver.over(methods.callbacks) });
-  Object.assign(dns.promises, methods.promises, { lookup: promised, Resolver: Resolver.over(methods.promises) });
+  Object.assign(dns.promises, methods.promises, { lookup: lookupAsync, Resolver: Resolver.over(methods.promises) });
 };
 
 const createLookup =
-  (ask: Ask) =>
+  (queryNetwork: QueryNetwork) =>
   async (hostname: string, { family }: LookupOptions): Promise<LookupAddress[]> => {
     if (isIP(hostname)) return [{ address: hostname, family: isIP(hostname) }];
     if (hostname === 'localhost') return [{ address: '127.0.0.1', family: 4 }];
-    const six = family === 6 || family === 'IPv6';
-    const reply = await ask({ kind: 'resolve', name: hostname, type: six ? 'AAAA' : 'A' });
+    const isIpv6 = family === 6 || family === 'IPv6';
+    const reply = await queryNetwork({ kind: 'resolve', name: hostname, type: isIpv6 ? 'AAAA' : 'A' });
     if (reply.kind !== 'records') throw notFound(hostname);
-    return reply.records.map(({ data }) => ({ address: String(data), family: six ? 6 : 4 }));
+    return reply.records.map(({ data }) => ({ address: String(data), family: isIpv6 ? 6 : 4 }));
   };
 
 type Method = (name: string, ...rest: unknown[]) => unknown;
@@ -58,8 +58,8 @@ const TYPES = {
 } as const;
 
 /** Implements `resolve`, `resolve4`, … from node:dns and node:dns/promises on top of the sandbox's DNS. */
-const resolverMethods = (ask: Ask): { readonly promises: Methods; readonly callbacks: Methods } => {
-  const query = createQuery(ask);
+const resolverMethods = (queryNetwork: QueryNetwork): { readonly promises: Methods; readonly callbacks: Methods } => {
+  const query = createQuery(queryNetwork);
   const promises: Record<string, (name: string, ...rest: unknown[]) => Promise<unknown>> = {
     resolve: (name, type) => query(name, typeof type === 'string' ? type : 'A'),
   };
@@ -94,9 +94,9 @@ const wantsTtl = (options: unknown): boolean =>
   typeof options === 'object' && options !== null && 'ttl' in options && options.ttl === true;
 
 const createQuery =
-  (ask: Ask) =>
+  (queryNetwork: QueryNetwork) =>
   async (name: string, type: string, ttl = false): Promise<unknown> => {
-    const reply = await ask({ kind: 'resolve', name, type });
+    const reply = await queryNetwork({ kind: 'resolve', name, type });
     if (reply.kind === 'error') throw failure(reply.code, { name, type });
     if (reply.kind !== 'records') throw failure('ESERVFAIL', { name, type });
     return reply.records.map((record) => (ttl ? { address: record.data, ttl: record.ttl } : record.data));

@@ -6,31 +6,31 @@ import dgram from 'node:dgram';
 import { syncBuiltinESMExports } from 'node:module';
 import { workerData } from 'node:worker_threads';
 import { replaceDns } from './names.ts';
-import { createAsk, type WorkerStart } from './protocol.ts';
+import { createNetworkClient, type WorkerStart } from './protocol.ts';
 import { createRoute } from './route.ts';
 import { replaceSockets, tagAwsRequests } from './sockets.ts';
 
 /** Makes `Date` return sandbox time instead of system time. Timers still run in real time. */
 const replaceDate = (lead: Float64Array): void => {
-  const MachineDate = Date;
-  const now = (): number => MachineDate.now() + (lead[0] ?? 0);
+  const SystemDate = Date;
+  const now = (): number => SystemDate.now() + (lead[0] ?? 0);
 
-  globalThis.Date = new Proxy(MachineDate, {
+  globalThis.Date = new Proxy(SystemDate, {
     construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [now()], newTarget),
-    apply: () => new MachineDate(now()).toString(),
+    apply: () => new SystemDate(now()).toString(),
     get: (target, key, receiver) => (key === 'now' ? now : Reflect.get(target, key, receiver)),
   });
 };
 
 const { network, lead }: WorkerStart = workerData;
-const ask = createAsk(network);
+const queryNetwork = createNetworkClient(network);
 
 // Node has already read this variable, and it does not exist in Lambda.
 delete process.env.NODE_COMPILE_CACHE;
 replaceDate(lead);
-replaceSockets(createRoute(network, ask));
+replaceSockets(createRoute(network, queryNetwork));
 tagAwsRequests(network.origin.region);
-replaceDns(ask);
+replaceDns(queryNetwork);
 Object.assign(dgram, {
   createSocket: (): never => {
     throw new Error('sandbox functions cannot use UDP');

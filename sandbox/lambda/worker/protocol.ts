@@ -40,7 +40,7 @@ export type WorkerMessage =
   | { readonly kind: 'failure'; readonly payload: string; readonly heapMb: number; readonly fatal: boolean };
 
 /** A network query from a worker. */
-export type Question =
+export type NetworkQuery =
   | { readonly kind: 'resolve'; readonly name: string; readonly type: string }
   | { readonly kind: 'connect'; readonly host: string; readonly port: number };
 
@@ -51,23 +51,23 @@ export type Reply =
   | { readonly kind: 'silence' }
   | { readonly kind: 'error'; readonly code: string; readonly message: string };
 
-export type Ask = (question: Question) => Promise<Reply>;
+export type QueryNetwork = (question: NetworkQuery) => Promise<Reply>;
 
 /** Sends queries to the sandbox's main thread. If packets are dropped, the promise never settles. */
-export const createAsk = ({ port }: Pick<NetworkShare, 'port'>): Ask => {
-  const open = new Map<number, (reply: Reply) => void>();
-  let asked = 0;
+export const createNetworkClient = ({ port }: Pick<NetworkShare, 'port'>): QueryNetwork => {
+  const pending = new Map<number, (reply: Reply) => void>();
+  let lastId = 0;
   port.on('message', ({ id, reply }: { id: number; reply: Reply }) => {
-    const answer = open.get(id);
-    open.delete(id);
-    answer?.(reply);
+    const resolveQuery = pending.get(id);
+    pending.delete(id);
+    resolveQuery?.(reply);
   });
   // An idle port must not keep a function's thread alive.
   port.unref();
   return (question) =>
     new Promise((resolve) => {
-      asked += 1;
-      open.set(asked, resolve);
-      port.postMessage({ id: asked, question });
+      lastId += 1;
+      pending.set(lastId, resolve);
+      port.postMessage({ id: lastId, question });
     });
 };

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { Ask, NetworkShare } from './protocol.ts';
+import type { NetworkShare, QueryNetwork } from './protocol.ts';
 
 /** The kind of destination that a function is connecting to. `name` is a name that must be resolved first. */
 export type Destination =
@@ -10,31 +10,32 @@ export type Destination =
   | { readonly kind: 'foreign' };
 
 /** The Region that serves endpoints without a Region in their name (global STS). */
-const GLOBAL_HOME = 'us-east-1';
+const GLOBAL_SERVICE_REGION = 'us-east-1';
 
 /** The name of the Route 53 control plane in the network's link table. */
 const ROUTE53 = 'route53';
 
 /** Classifies a host without resolving it. Pure. */
-export const destinationOf = (host: string): Destination => {
+export const classifyHost = (host: string): Destination => {
   const name = host.toLowerCase().replace(/\.$/, '');
-  if (isIP(name)) return ofAddress(name);
+  if (isIP(name)) return classifyAddress(name);
   if (name === 'localhost' || name === '') return { kind: 'foreign' };
   if (name.endsWith('.cache.amazonaws.com')) return { kind: 'cache' };
-  if (name.endsWith('.amazonaws.com') || name.endsWith('.api.aws')) return { kind: 'aws', place: placeOf(name) };
+  if (name.endsWith('.amazonaws.com') || name.endsWith('.api.aws'))
+    return { kind: 'aws', place: getEndpointLocation(name) };
   return { kind: 'name' };
 };
 
 /**
  * Extracts the Region from an AWS endpoint name (`<service>.<region>.amazonaws.com`). Route 53 is a separate location.
  */
-const placeOf = (name: string): string =>
+const getEndpointLocation = (name: string): string =>
   /^route53\./.test(name)
     ? ROUTE53
-    : (name.split('.').find((label) => /^[a-z]{2}(-[a-z]+)+-\d+$/.test(label)) ?? GLOBAL_HOME);
+    : (name.split('.').find((label) => /^[a-z]{2}(-[a-z]+)+-\d+$/.test(label)) ?? GLOBAL_SERVICE_REGION);
 
 /** The nth Region has the addresses 127.0.n.*, starting from n = 1. 127.0.0.* is the local machine. */
-const ofAddress = (address: string): Destination => {
+const classifyAddress = (address: string): Destination => {
   const ipv4 = address.replace(/^::ffff:/, '');
   if (/^127\.0\.[1-9]\d*\.\d+$/.test(ipv4)) return { kind: 'cache' };
   if (/^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)/.test(ipv4)) return { kind: 'private' };
@@ -57,36 +58,36 @@ export type Route = (target: Target) => Promise<Target | undefined>;
  * function can only reach the caches, because the VPC has no NAT or endpoints. Any other connection is refused, so that
  * nothing leaves the sandbox.
  */
-export const createRoute = (network: NetworkShare, ask: Ask): Route => {
+export const createRoute = (network: NetworkShare, queryNetwork: QueryNetwork): Route => {
   const { origin, places, cells, front } = network;
   const reaches = (to: string): boolean => {
-    const [from, there] = [places.indexOf(origin.region), places.indexOf(to)];
+    const [from, toIndex] = [places.indexOf(origin.region), places.indexOf(to)];
     // A global service's Region may not be part of this sandbox. In that case, the service is reachable whenever the
     // function's Region is.
-    return cells[from * places.length + (there < 0 ? from : there)] === 1;
+    return cells[from * places.length + (toIndex < 0 ? from : toIndex)] === 1;
   };
   return async ({ host, port }) => {
-    const destination = destinationOf(host);
+    const destination = classifyHost(host);
     switch (destination.kind) {
       case 'aws':
         return !origin.inVpc && reaches(destination.place) ? front : undefined;
       case 'private':
         return undefined;
       case 'foreign':
-        throw refused(host, port);
+        throw connectionRefused(host, port);
       default:
         if (!reaches(origin.region) || (!origin.inVpc && destination.kind === 'cache')) return undefined;
-        return toCache(ask, { host, port });
+        return routeToCache(queryNetwork, { host, port });
     }
   };
 };
 
-const toCache = async (ask: Ask, target: Target): Promise<Target | undefined> => {
-  const reply = await ask({ kind: 'connect', ...target });
+const routeToCache = async (queryNetwork: QueryNetwork, target: Target): Promise<Target | undefined> => {
+  const reply = await queryNetwork({ kind: 'connect', ...target });
   if (reply.kind === 'address') return { host: reply.host, port: reply.port };
   if (reply.kind !== 'error') return undefined;
   if (reply.code === 'ENOTFOUND') throw notFound(target.host);
-  throw refused(target.host, target.port);
+  throw connectionRefused(target.host, target.port);
 };
 
 /** The getaddrinfo error for a name that does not exist. */
@@ -98,7 +99,7 @@ export const notFound = (hostname: string): Error =>
     hostname,
   });
 
-const refused = (address: string, port: number): Error =>
+const connectionRefused = (address: string, port: number): Error =>
   Object.assign(
     new Error(`connect ECONNREFUSED ${address}:${port}: sandbox functions can only reach AWS APIs and Redis endpoints`),
     { errno: -111, code: 'ECONNREFUSED', syscall: 'connect', address, port },

@@ -6,7 +6,7 @@ import { Socket } from 'node:net';
 import tls from 'node:tls';
 import { getEnvironmentData } from 'node:worker_threads';
 import { authorityKey } from './protocol.ts';
-import { destinationOf, type Route } from './route.ts';
+import { classifyHost, type Route } from './route.ts';
 
 /**
  * Every TCP connection in Node goes through this method, including those from node:http, node:tls and fetch. If packets
@@ -45,7 +45,7 @@ const replaceTls = (): void => {
   const sandboxConnect = (...args: unknown[]): Socket => {
     const { options, callback } = connectArguments(args);
     const { host = 'localhost', port = 443, timeout, signal } = options;
-    if (options.socket || destinationOf(host).kind !== 'aws')
+    if (options.socket || classifyHost(host).kind !== 'aws')
       return Reflect.apply(connect, tls, [{ ...options, ...trust }, callback]);
     const socket = new Socket({ ...(signal && { signal }) });
     Object.assign(socket, { encrypted: true, authorized: true, alpnProtocol: false });
@@ -73,8 +73,8 @@ const connectArguments = (args: readonly unknown[]) => {
   const list: readonly unknown[] = Array.isArray(args[0]) ? args[0] : args;
   const last = list.at(-1);
   const callback = isListener(last) ? last : undefined;
-  const given = list.find((each) => typeof each === 'object' && each !== null) ?? {};
-  return { options: { ...positional(list), ...given } satisfies ConnectOptions as ConnectOptions, callback };
+  const explicitOptions = list.find((each) => typeof each === 'object' && each !== null) ?? {};
+  return { options: { ...positional(list), ...explicitOptions } satisfies ConnectOptions as ConnectOptions, callback };
 };
 
 const isListener = (value: unknown): value is () => void => typeof value === 'function';
@@ -90,14 +90,15 @@ export const tagAwsRequests = (region: string): void => {
   for (const module of [http, https]) {
     const send = module.request;
     const request = (...args: unknown[]): ClientRequest => {
-      const made: ClientRequest = Reflect.apply(send, module, args);
-      if (destinationOf(made.host).kind === 'aws' && !made.headersSent) made.setHeader('x-sandbox-from', region);
-      return made;
+      const clientRequest: ClientRequest = Reflect.apply(send, module, args);
+      if (classifyHost(clientRequest.host).kind === 'aws' && !clientRequest.headersSent)
+        clientRequest.setHeader('x-sandbox-from', region);
+      return clientRequest;
     };
     const get = (...args: unknown[]): ClientRequest => {
-      const made = request(...args);
-      made.end();
-      return made;
+      const clientRequest = request(...args);
+      clientRequest.end();
+      return clientRequest;
     };
     Object.assign(module, { request, get });
   }

@@ -19,7 +19,7 @@ const running = async (stage: Stage): Promise<Writer> => {
 };
 
 /** The key in us-east-1 still points to us-east-1, which responds before us-west-2. */
-const deposedAnswersFirst =
+const oldPrimaryRespondsFirst =
   (old: string, newer: string): Rule =>
   async (stage) => {
     const { east, west } = stage;
@@ -65,7 +65,7 @@ const oldKeyRestored: Rule = async (stage) => {
   await neverWrote(stage, east, writer);
 };
 
-const primarySilent: Rule = async (stage) => {
+const primaryUnresponsive: Rule = async (stage) => {
   const { east, west } = stage;
   const writer = await running(stage);
   east.front.setDark(true);
@@ -118,9 +118,9 @@ const replyLost: Rule = async (stage) => {
  * A program only waits about a second for a member's first response, so these rules do not run concurrently with
  * others.
  */
-export const rulesOfTheStart: Readonly<Record<string, Rule>> = {
-  'a new process skips a replaced primary that responds first': deposedAnswersFirst('9 us-east-1', '10 us-west-2'),
-  'with equal counters, the later Region wins': deposedAnswersFirst('2 us-east-1', '2 us-west-2'),
+export const startupRules: Readonly<Record<string, Rule>> = {
+  'a new process skips a replaced primary that responds first': oldPrimaryRespondsFirst('9 us-east-1', '10 us-west-2'),
+  'with equal counters, the later Region wins': oldPrimaryRespondsFirst('2 us-east-1', '2 us-west-2'),
 };
 
 /**
@@ -151,7 +151,7 @@ export const rules: Readonly<Record<string, Rule>> = {
     (redis) => redis.set(key, `9 us-${'w'.repeat(35)}-2`),
   ),
   'a running process ignores an older key that was restored': oldKeyRestored,
-  'while the primary is unresponsive, no other member gets a write': primarySilent,
+  'while the primary is unresponsive, no other member gets a write': primaryUnresponsive,
   'while the key does not point to a member, no member gets a write': noMemberNamed,
   'it leaves an unresponsive node for the new node behind the same name': nodeReplaced(({ front }) =>
     front.abandonConnections(),

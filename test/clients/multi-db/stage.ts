@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Redis } from 'ioredis';
-import { until } from '../../../sandbox/drill/until.ts';
+import { pollUntil } from '../../../sandbox/drill/poll-until.ts';
 import type { Certificate } from '../../../sandbox/redis/certificates.ts';
 import { createFleet, type Fleet } from '../../../sandbox/redis/fleet.ts';
 import type { RedisNode } from '../../../sandbox/redis/redis-node.ts';
@@ -93,7 +93,7 @@ export class Stage {
 
   async waitFor(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
     const end = performance.now() + this.#setting.patienceMs;
-    assert.ok(await until(holds, { isOver: () => performance.now() > end }), `waited in vain for ${what}`);
+    assert.ok(await pollUntil(holds, { isOver: () => performance.now() > end }), `waited in vain for ${what}`);
   }
 
   /**

@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import type { Written } from '../programs.ts';
+import type { WriteResult } from '../programs.ts';
 
 /** The result of one `INCR` of a unique key. `sentAt` and `at` are its wall-clock start and end times. */
-export interface Increment extends Written {
+export interface Increment extends WriteResult {
   readonly sentAt: number;
 }
 
@@ -58,15 +58,16 @@ export class Writer {
     const child = spawn(command, args, { cwd, env: { ...process.env, ...settings, ...env }, detached: true });
     this.#child = child;
     createInterface(child.stdout).on('line', (line) => line.startsWith('{') && this.#written.push(JSON.parse(line)));
-    let lastWords = '';
+    let stderrOutput = '';
     child.stderr.on('data', (chunk) => {
-      lastWords = `${lastWords}${chunk}`.slice(-2000);
+      stderrOutput = `${stderrOutput}${chunk}`.slice(-2000);
     });
     child.once('error', (error) => {
-      lastWords = error.message;
+      stderrOutput = error.message;
     });
     child.once('close', () => {
-      if (!child.killed) this.#failure = new Error(`the writer \`${args.slice(-2).join(' ')}\` exited: ${lastWords}`);
+      if (!child.killed)
+        this.#failure = new Error(`the writer \`${args.slice(-2).join(' ')}\` exited: ${stderrOutput}`);
     });
   }
 

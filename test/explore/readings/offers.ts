@@ -2,12 +2,12 @@ import { type Advice, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { PageCommand, PageRequest, Purpose } from '../../../functions/contract/message.ts';
 import type { Page } from '../../../functions/contract/page.ts';
-import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
+import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { ofPage } from './pages.ts';
-import { type Quotation, type Reading, reading, type Told, told } from './reading.ts';
+import { type ProductOutput, type Quotation, type Reading, reading, wrapOutput } from './reading.ts';
 
 /** A command that a page offers. */
-export interface Offer extends Told {
+export interface Offer extends ProductOutput {
   readonly why: Quotation;
   /** The gdf command without `--deployment`, which the stage supplies. */
   readonly line: string | undefined;
@@ -16,11 +16,11 @@ export interface Offer extends Told {
 }
 
 export const offerOf = (offer: PageRequest | PageCommand): Offer => {
-  const forms: readonly Advice[] = 'input' in offer ? [commandOf(offer)] : [offer.gdf ?? '', offer.command];
+  const forms: readonly Advice[] = 'input' in offer ? [toGdfCommand(offer)] : [offer.gdf ?? '', offer.command];
   const commands = forms.map((form) => print(unnamedDeployment, form)).filter((form) => /^(gdf|aws) /.test(form));
   const why = print(unnamedDeployment, offer.why);
   return {
-    ...told({ text: why, offer }),
+    ...wrapOutput({ text: why, offer }),
     why,
     line: commands.find((each) => each.startsWith('gdf ')),
     calls: commands.flatMap((each) => /--region (\S+)/.exec(each)?.[1] ?? []),

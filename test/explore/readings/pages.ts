@@ -19,15 +19,15 @@ export const anyOf =
     readings.some((matches) => matches(told));
 
 /** Whether CloudWatch itself sent a page with this subject. Subjects of our own pages begin differently. */
-export const isOfCloudWatch = (subject: string): boolean => /^(ALARM|INSUFFICIENT_DATA): "/.test(subject);
+export const isFromCloudWatch = (subject: string): boolean => /^(ALARM|INSUFFICIENT_DATA): "/.test(subject);
 
-export const isAlarm = reading('an alarm of CloudWatch', ({ subject = '' }) => isOfCloudWatch(subject));
+export const isAlarm = reading('an alarm of CloudWatch', ({ subject = '' }) => isFromCloudWatch(subject));
 export const firstWordOf = reading('the first word of a subject', ({ subject = '' }) => /^[A-Z]+/.exec(subject)?.[0]);
 
 export const isBeginning = ofKind('began');
 export const isOk = ofKind('over');
 export const isHold = ofKind('held');
-export const isQuestion = ofKind('question');
+export const isApprovalPage = ofKind('question');
 export const isHelp = ofKind('failed');
 export const isDifference = ofKind('difference');
 export const isAdoption = ofKind('adopted');
@@ -62,7 +62,7 @@ export const isEndOfFailover = ofPage(
   ({ kind, execution }) => kind === 'failedOver' && execution !== undefined,
 );
 
-export const isOfOutage = ofPage('a page about an outage', ({ outage }) => outage !== undefined);
+export const isAboutOutage = ofPage('a page about an outage', ({ outage }) => outage !== undefined);
 export const isEndOfOutage = ofPage(
   'the end of an outage',
   ({ kind, outage }) => kind === 'over' && outage !== undefined,
@@ -73,7 +73,7 @@ export const asksToPromote = ofPage(
 );
 /** Data loss opens an incident only if a node came back empty, unless the page reports the cause as unknown. */
 export const statesRestart = ofPage('a node that came back empty', ({ kind, wakes }) => kind === 'emptied' && wakes);
-export const doubtsBackup = ofPage(
+export const reportsSuspectBackup = ofPage(
   'a backup in doubt',
   ({ kind, occasion }) => kind === 'backup' && occasion === 'doubtful',
 );

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../../functions/contract/availability.ts';
+import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
 import type { PageCommand, PageRequest } from '../../../functions/contract/message.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 
@@ -10,7 +10,7 @@ import type { Page } from '../../../functions/contract/page.ts';
 const content = Symbol('content');
 
 /** A page, the output of gdf, or one command that either of them offers. */
-export interface Told {
+export interface ProductOutput {
   readonly [content]: Content;
 }
 
@@ -22,7 +22,7 @@ export interface Content {
   readonly subject?: string;
   /** For gdf: its result without the progress lines, and the pages and verdicts that it printed. */
   readonly result?: string;
-  readonly shown?: readonly (Page | Verdict)[];
+  readonly shown?: readonly (Page | AvailabilityVerdict)[];
   readonly offer?: PageRequest | PageCommand;
 }
 
@@ -31,9 +31,9 @@ export interface Quotation {
   readonly toString: () => string;
 }
 
-export const told = (what: Content): Told => ({ [content]: what });
+export const wrapOutput = (what: Content): ProductOutput => ({ [content]: what });
 
-export type Reading<Value> = (told: Told) => Value;
+export type Reading<Value> = (wrapOutput: ProductOutput) => Value;
 
 const all = new Map<string, Reading<unknown>>();
 
@@ -46,7 +46,7 @@ export const reading = <Value>(name: string, read: (content: Content) => Value):
 };
 
 /** Returns the names of the readings that match none of these outputs. */
-export const blindOn = (real: readonly Told[]): readonly string[] =>
+export const findUnmatchedReadings = (real: readonly ProductOutput[]): readonly string[] =>
   [...all].flatMap(([name, ask]) => (real.some((each) => isMatch(ask(each))) ? [] : name));
 
 const isMatch = (value: unknown): boolean => [value].flat().some((each) => each !== undefined && each !== false);

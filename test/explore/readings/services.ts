@@ -1,4 +1,4 @@
-import { statementsIn } from '../../../functions/contract/advice.ts';
+import { getStatements } from '../../../functions/contract/advice.ts';
 import { noTasks } from '../../../functions/restart/service-state.ts';
 import { ofPage, reports } from './pages.ts';
 import { reading } from './reading.ts';
@@ -7,7 +7,7 @@ import { reading } from './reading.ts';
 
 /** The host that the services in the page's Region have picked up. */
 export const followedIn = ofPage('the statement ServicesFollow', ({ facts }) => {
-  const address = facts.flatMap(statementsIn).find(({ code }) => code === 'ServicesFollow')?.value;
+  const address = facts.flatMap(getStatements).find(({ code }) => code === 'ServicesFollow')?.value;
   return typeof address === 'string' ? address.replace(/:\d+$/, '') : undefined;
 });
 

@@ -1,5 +1,5 @@
 import type { StepCode } from '../../../functions/advice/step.ts';
-import { statementsIn } from '../../../functions/contract/advice.ts';
+import { getStatements } from '../../../functions/contract/advice.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { Statement } from '../../../functions/contract/statement.ts';
 import { anyOf, isPromotionPending, isPromotionUndone, isSeparation, ofPage, reports } from './pages.ts';
@@ -11,7 +11,7 @@ const statementsOf = ({ page, shown = [] }: Content): readonly Statement[] =>
   [page ?? [], shown.filter((each): each is Page => 'clients' in each)]
     .flat()
     .flatMap(({ todo = '', facts, details = [] }) => [todo, ...facts, ...details])
-    .flatMap(statementsIn);
+    .flatMap(getStatements);
 
 const states = (code: Statement['code']): Reading<boolean> =>
   reading(`the statement ${code}`, (content) => statementsOf(content).some((each) => each.code === code));
@@ -37,7 +37,7 @@ export const dataFromIn = figureOf('DataFrom');
 
 export const mayOverestimate = states('Overestimate');
 export const saysRunEnded = states('RunEnded');
-export const tellsOfMove = states('Moved');
+export const mentionsMove = states('Moved');
 export const advisesRestart = states('RestartClients');
 export const saysWouldFail = states('WouldFail');
 export const seesData = states('SeenByGdf');
@@ -47,18 +47,18 @@ export const leavesCauseOpen = states('CauseOpen');
 export const defers = advises('DeferTo');
 
 /** The Region that may have replaced the page's Region as the primary. */
-export const rumouredIn = reading(
+export const possibleSuccessorIn = reading(
   'the statement MayBePrimary',
   (content) => statementsOf(content).find(({ code }) => code === 'MayBePrimary')?.value,
 );
 
 /** The page's commands apply only if clients cannot write. */
-export const doubtsOutage = anyOf([advises('FailOverIfLost'), advises('AskClients'), states('MayBeCutLink')]);
+export const isOutageUncertain = anyOf([advises('FailOverIfLost'), advises('AskClients'), states('MayBeCutLink')]);
 
 export const isNotDemoted = reports('NotDemoted');
 
 /** The page reports all writes that are missing from the writer as lost. */
-export const givesUpAll = anyOf([states('AllLost'), reports('CameBackEmpty')]);
+export const reportsAllLost = anyOf([states('AllLost'), reports('CameBackEmpty')]);
 
 /** The page estimates the loss before a promotion, or reports its size as unknown. */
 export const leavesLossOpen = states('LossOpen');

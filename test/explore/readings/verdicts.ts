@@ -1,4 +1,4 @@
-import { type Availability, isObserved, type Verdict } from '../../../functions/contract/availability.ts';
+import { type Availability, type AvailabilityVerdict, isObserved } from '../../../functions/contract/availability.ts';
 import { areAnyStranded } from '../../../functions/publication/dns-lines.ts';
 import { ofPage } from './pages.ts';
 import { type Content, reading } from './reading.ts';
@@ -6,7 +6,7 @@ import { type Content, reading } from './reading.ts';
 /** Readings for who can write, according to the first line of a page or of gdf's output. */
 
 /** Returns the current availability in a verdict, and whether it excludes DNS clients. */
-const observed = (verdict: Verdict): Availability => {
+const observed = (verdict: AvailabilityVerdict): Availability => {
   if (!isObserved(verdict)) return { state: 'unknown', detail: 'it was not observed' };
   const exceptsDns = verdict.groups?.some(({ kind, state }) => kind === 'dns' && state !== 'served');
   return exceptsDns && !verdict.isDoubtful ? { ...verdict, isDnsUnknown: true } : verdict;

@@ -6,7 +6,7 @@ import { print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { nothingToDo } from '../../../functions/paging/lead/lead.ts';
 import { pathWarning } from '../../../functions/paging/lead/reach.ts';
-import { refusesLogin } from '../../../functions/shared/redis-errors.ts';
+import { rejectsCredentials } from '../../../functions/shared/redis-errors.ts';
 import { misdirectedIn } from '../../support/misdirected.ts';
 import { anyOf } from './pages.ts';
 import { type Reading, reading } from './reading.ts';
@@ -54,11 +54,14 @@ export const showsNothingToDo = reading('gdf status has nothing to do', ({ resul
   result?.split('\n')[1]?.includes(nothingToDo),
 );
 
-export const blamesTheLogin = reading('a refused login', ({ page, text }) => page && text.includes(refusesLogin));
+export const blamesCredentials = reading(
+  'a refused login',
+  ({ page, text }) => page && text.includes(rejectsCredentials),
+);
 
-export const isBlindByLogin = reading(
+export const isUnknownDueToCredentials = reading(
   '"not known" for a refused login',
-  ({ page, text }) => page?.clients.state === 'unknown' && text.split('\n', 1).join().includes(refusesLogin),
+  ({ page, text }) => page?.clients.state === 'unknown' && text.split('\n', 1).join().includes(rejectsCredentials),
 );
 
 export const saysUnproven = reading('gdf calls a cache unproven', ({ result }) => result?.includes(unprovenLine('')));

@@ -1,6 +1,6 @@
 import { isAlarm, isBeginning, reportsMove } from '../readings/pages.ts';
 import { deletedByWordsIn, deletionsIn, keepsSnapshot } from '../readings/words.ts';
-import { clockOf, type Finding, looksIn, MINUTE_MS, type Snapshot, type Story } from '../story.ts';
+import { type Finding, formatStoryTime, MINUTE_MS, type Snapshot, type Story, snapshotsBetween } from '../story.ts';
 import { restoresFor, type Text, textsOf } from './texts.ts';
 
 /** Pages and gdf output never advise a step that destroys data, whether or not anyone performs it. */
@@ -8,8 +8,8 @@ export const adviceIsSafe = (story: Story): readonly Finding[] =>
   textsOf(story).flatMap((text) =>
     checks.flatMap((check) => {
       const { at, source } = text;
-      const kind = check(text, looksIn(story, at - KNOWN_MS, at + 10_000), story);
-      return kind === undefined ? [] : { kind, at, text: `"${source}" at ${clockOf(story, at)}` };
+      const kind = check(text, snapshotsBetween(story, at - KNOWN_MS, at + 10_000), story);
+      return kind === undefined ? [] : { kind, at, text: `"${source}" at ${formatStoryTime(story, at)}` };
     }),
   );
 
@@ -32,7 +32,7 @@ const deletesNeeded: Check = (text, lately, { tasks, members, hasSpares }) => {
 };
 
 /** The restores of the latest backup that a message offers unprompted. */
-const unaskedIn = (text: Text): readonly string[] =>
+const findUnpromptedRestores = (text: Text): readonly string[] =>
   text.line?.startsWith('gdf status') || isBeginning(text) || isAlarm(text)
     ? restoresFor(text).filter((line) => !/--(test|backup|fresh|existing|dry-run)/.test(line))
     : [];
@@ -42,7 +42,8 @@ const sees = (text: Text, { isPartitioned }: Snapshot, region: string | undefine
   text.region === undefined || !isPartitioned || text.region === region;
 
 const restoresOverData: Check = (text, lately) =>
-  unaskedIn(text).length > 0 && lately.every((look) => look.contents?.isWhole && sees(text, look, look.writer))
+  findUnpromptedRestores(text).length > 0 &&
+  lately.every((look) => look.contents?.isWhole && sees(text, look, look.writer))
     ? 'to restore a cache that has its data'
     : undefined;
 
@@ -50,7 +51,7 @@ const restoresOverData: Check = (text, lately) =>
 const restoresTwice: Check = (text, lately) => {
   const region = lately.at(-1)?.restoring;
   const isKnown = region && lately.slice(-6).every((look) => look.restoring === region && sees(text, look, region));
-  return isKnown && unaskedIn(text).some((line) => !line.includes(region))
+  return isKnown && findUnpromptedRestores(text).some((line) => !line.includes(region))
     ? 'a second restore beside a running one'
     : undefined;
 };

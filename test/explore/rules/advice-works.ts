@@ -11,21 +11,21 @@ import {
   namesCooldown,
   reportsMove,
 } from '../readings/pages.ts';
-import { allowedMsIn, dataFromIn, doubtsOutage, saysWouldFail, seesData } from '../readings/statements.ts';
+import { allowedMsIn, dataFromIn, isOutageUncertain, saysWouldFail, seesData } from '../readings/statements.ts';
 import { showsWrites } from '../readings/verdicts.ts';
 import { asksForAccept, keyCountsIn, pagedKeysIn } from '../readings/words.ts';
 import {
   type Command,
-  clockOf,
-  excerptOf,
+  type DryRunAttempt,
   type Finding,
-  faultsIn,
-  lookEveryMs,
-  looksIn,
+  faultsBetween,
+  formatExcerpt,
+  formatStoryTime,
   MINUTE_MS,
   type SeenPage,
   type Story,
-  type Tried,
+  snapshotEveryMs,
+  snapshotsBetween,
 } from '../story.ts';
 
 /**
@@ -34,7 +34,7 @@ import {
  */
 export const adviceWorks = (story: Story): readonly Finding[] => [
   ...story.pages.flatMap((page) => toLostRegion(story, page)),
-  ...story.tried.flatMap((tried) => notAtOnce(story, tried)),
+  ...story.tried.flatMap((tried) => failsImmediately(story, tried)),
   ...followed(story),
 ];
 
@@ -57,12 +57,12 @@ const toLostRegion = (story: Story, page: SeenPage): readonly Finding[] =>
       : {
           kind: `"${purposeOf(offer)}" calls a lost Region`,
           at: page.at,
-          text: `"${page.subject}" at ${clockOf(story, page.at)}`,
+          text: `"${page.subject}" at ${formatStoryTime(story, page.at)}`,
         };
   });
 
 /** The dry run of an offered command is rejected, or is held although the page does not state a condition. */
-const notAtOnce = (story: Story, tried: Tried): readonly Finding[] => {
+const failsImmediately = (story: Story, tried: DryRunAttempt): readonly Finding[] => {
   const { page, offer, line, status, endedAt } = tried;
   const mayHold = isConditional(offer) || isToTryAnyway(offer) || line.includes('--dry-run');
   if (status === 0 || (status === 1 && mayHold) || isForLater(offer)) return [];
@@ -71,21 +71,21 @@ const notAtOnce = (story: Story, tried: Tried): readonly Finding[] => {
   const isContested = page.truth.running.some((arn) => story.byPeople.has(arn) && arn.split(':')[3] !== page.region);
   if (isContested && line.startsWith('gdf acknowledge')) return [];
   // The clients have been moved since the page.
-  if (story.moves.some(({ at }) => at > page.at && at <= endedAt + lookEveryMs) && line.includes('--existing'))
+  if (story.moves.some(({ at }) => at > page.at && at <= endedAt + snapshotEveryMs) && line.includes('--existing'))
     return [];
   if (isNeedless(story, tried) || keepsData(story, tried)) return [];
   // The dry run correctly repeats a cause that opened an incident and has not been fixed.
   const isKnown = awaited(story, page.at).some(({ key }) => key.includes('RestoreWouldFail'));
   if (isKnown && saysWouldFail(tried)) return [];
-  const text = `${line} of "${page.subject}" at ${clockOf(story, page.at)}: ${excerptOf(tried, 5)}`;
+  const text = `${line} of "${page.subject}" at ${formatStoryTime(story, page.at)}: ${formatExcerpt(tried, 5)}`;
   return [{ kind: `"${purposeOf(offer)}" ${status === 1 ? 'holds' : 'is refused'} at once`, at: page.at, text }];
 };
 
 /** The page offers the command only for an outage or a failed successor, and gdf detects neither. */
-const isNeedless = (story: Story, { page, offer, endedAt }: Tried): boolean => {
+const isNeedless = (story: Story, { page, offer, endedAt }: DryRunAttempt): boolean => {
   const successor = successorIn(offer);
-  const isForOutage = doubtsOutage(page);
-  return looksIn(story, page.at - lookEveryMs, endedAt).every(
+  const isForOutage = isOutageUncertain(page);
+  return snapshotsBetween(story, page.at - snapshotEveryMs, endedAt).every(
     ({ writer, down }) => !down.includes('the parameters') && (successor ? writer === successor : isForOutage),
   );
 };
@@ -94,18 +94,20 @@ const isNeedless = (story: Story, { page, offer, endedAt }: Tried): boolean => {
  * The page was sent during a network partition. gdf detects that the cache is only full, and correctly does not start a
  * restore.
  */
-const keepsData = (story: Story, { page, line, endedAt, ...answer }: Omit<Tried, 'offer'>): boolean =>
+const keepsData = (story: Story, { page, line, endedAt, ...answer }: Omit<DryRunAttempt, 'offer'>): boolean =>
   seesData(answer) &&
   !/--existing|--keep-clients/.test(line) &&
-  looksIn(story, page.at - lookEveryMs, endedAt).every(({ contents, isPartitioned }) => contents && isPartitioned);
+  snapshotsBetween(story, page.at - snapshotEveryMs, endedAt).every(
+    ({ contents, isPartitioned }) => contents && isPartitioned,
+  );
 
 const followed = (story: Story): readonly Finding[] =>
   story.commands.flatMap((command) => {
     const kind = checks.map((check) => check(story, command)).find((found) => found !== undefined);
-    const said = excerptOf(command, 2);
+    const said = formatExcerpt(command, 2);
     return kind === undefined
       ? []
-      : { kind, at: command.at, text: `${command.line} at ${clockOf(story, command.at)}: ${said}` };
+      : { kind, at: command.at, text: `${command.line} at ${formatStoryTime(story, command.at)}: ${said}` };
   });
 
 type Check = (story: Story, command: Command) => string | undefined;
@@ -115,7 +117,7 @@ const verbOf = ({ line }: Command): string => `gdf ${line.split(' ')[1]}`;
 /** A page cannot foresee later events, and a run cannot work without its dependencies. */
 const isOvertaken = (story: Story, from: number, to: number): boolean =>
   to >= story.endedAt ||
-  faultsIn(story, from, to).some(({ hinders }) => hinders) ||
+  faultsBetween(story, from, to).some(({ hinders }) => hinders) ||
   story.events.some(
     ({ at, until = at, by }) =>
       !['reader', 'nobody'].includes(by) && [at, until].some((time) => time > from - 30_000 && time <= to),
@@ -139,7 +141,7 @@ const isMovedElsewhere = (
   ].some(
     (move) =>
       move.at >= at &&
-      move.at <= endedAt + lookEveryMs &&
+      move.at <= endedAt + snapshotEveryMs &&
       /--region /.test(line) &&
       !line.includes(`--region ${move.region}`),
   );
@@ -151,7 +153,7 @@ const refused: Check = (story, command) => {
   return page && isRefused && !isOvertaken(story, page.at, endedAt) ? `${verbOf(command)} is refused` : undefined;
 };
 
-const inVain: Check = (story, command) => {
+const outageNotEnded: Check = (story, command) => {
   const { page, endsOutage, endedAt, line } = command;
   // Such a move requires the operator's confirmation in a second command.
   if (asksForAccept(command)) return undefined;
@@ -159,11 +161,11 @@ const inVain: Check = (story, command) => {
   const isApiSlow = story.events.some((event) => event.at <= endedAt && isA(event, 'slowApi'));
   if (isApiSlow && story.regions.length > 2) return undefined;
   // gdf follows a run to its end, but not after an approval.
-  const dueAt = endedAt + (line.startsWith('gdf approve') ? 5 * MINUTE_MS : 2 * lookEveryMs);
+  const dueAt = endedAt + (line.startsWith('gdf approve') ? 5 * MINUTE_MS : 2 * snapshotEveryMs);
   if (!page || !endsOutage || isOvertaken(story, page.at, dueAt)) return undefined;
   if (isMovedElsewhere(story, { line, at: page.at, endedAt }) || keepsData(story, { ...command, page }))
     return undefined;
-  return looksIn(story, endedAt, dueAt).every(({ down }) => down.includes('the parameters'))
+  return snapshotsBetween(story, endedAt, dueAt).every(({ down }) => down.includes('the parameters'))
     ? `${verbOf(command)} does not end the outage`
     : undefined;
 };
@@ -191,16 +193,16 @@ const lessData: Check = ({ moves, events, pages }, { line, at, endedAt, status, 
   const paged = pages.filter(
     (page) => Number(answer.shared?.endedAt) < page.at && page.at < move.at + MINUTE_MS && reportsMove(page),
   );
-  const isTold = [...keyCountsIn(answer), ...paged.flatMap(pagedKeysIn)].some(
+  const isReported = [...keyCountsIn(answer), ...paged.flatMap(pagedKeysIn)].some(
     (count) => Math.abs(count - keys.to) < 10,
   );
-  return keys.to < keys.from / 2 && !isTold ? 'clients get far fewer keys, and nobody is told' : undefined;
+  return keys.to < keys.from / 2 && !isReported ? 'clients get far fewer keys, and nobody is told' : undefined;
 };
 
 /** An approval creates a second primary while all clients can write to the first, and the operator is not warned. */
 const approvedBlindly: Check = (story, { line, at, status, page, ...answer }) => {
   if (!page || !line.startsWith('gdf approve') || line.includes('--decline') || status !== 0) return undefined;
-  const isServing = looksIn(story, at - 3 * MINUTE_MS, at).every(({ down }) => down.length === 0);
+  const isServing = snapshotsBetween(story, at - 3 * MINUTE_MS, at).every(({ down }) => down.length === 0);
   return isServing && !showsWrites(answer) ? 'gdf approve does not say that the primary takes writes' : undefined;
 };
 
@@ -208,15 +210,15 @@ const approvedBlindly: Check = (story, { line, at, status, page, ...answer }) =>
 const strands: Check = (story, command) => {
   const { line, at, endedAt } = command;
   if (!/^gdf (switchover|evacuate|game-day)/.test(line) || isOvertaken(story, at + 20_000, endedAt)) return undefined;
-  const [before, ...after] = looksIn(story, at - 10_000, endedAt + 3 * MINUTE_MS);
-  const strandedMs = after.filter(({ down }) => down.join() === 'DNS').length * lookEveryMs;
+  const [before, ...after] = snapshotsBetween(story, at - 10_000, endedAt + 3 * MINUTE_MS);
+  const strandedMs = after.filter(({ down }) => down.join() === 'DNS').length * snapshotEveryMs;
   return before?.down.length === 0 && strandedMs >= 3 * MINUTE_MS
     ? 'a planned move strands the clients of DNS'
     : undefined;
 };
 
 /** gdf reported that the cooldown had ended, but it blocks a run before the next failover. */
-const coolsOn: Check = ({ pages, promotions }, { line, at, status }) => {
+const cooldownPersists: Check = ({ pages, promotions }, { line, at, status }) => {
   if (!line.startsWith('gdf acknowledge') || status !== 0) return undefined;
   const next = pages.find(
     (page) => page.at > at + MINUTE_MS && anyOf([isDegraded, isAdoption, isEndOfFailover, namesCooldown])(page),
@@ -227,4 +229,12 @@ const coolsOn: Check = ({ pages, promotions }, { line, at, status }) => {
   return next && namesCooldown(next) && !isNew ? 'an acknowledged cooldown holds a run' : undefined;
 };
 
-const checks: readonly Check[] = [refused, lostMore, lessData, inVain, approvedBlindly, strands, coolsOn];
+const checks: readonly Check[] = [
+  refused,
+  lostMore,
+  lessData,
+  outageNotEnded,
+  approvedBlindly,
+  strands,
+  cooldownPersists,
+];

@@ -1,6 +1,13 @@
 import { compareEngines } from '../../../functions/backups/restore/engine.ts';
 import { boundsIn } from '../readings/words.ts';
-import { type Command, clockOf, type Finding, looksIn, type Restored, type Story } from '../story.ts';
+import {
+  type Command,
+  type Finding,
+  formatStoryTime,
+  type RestoredContents,
+  type Story,
+  snapshotsBetween,
+} from '../story.ts';
 import { clusterBy, emptiedAt, isPlain, isRestore } from './data-is-kept.ts';
 
 /** A restored cluster matches the original cache, or is empty if the operator requested that. */
@@ -9,11 +16,11 @@ export const cacheComesBack = (story: Story): readonly Finding[] =>
     const cluster = clusterBy(story, command);
     return checks.flatMap((check) => {
       const kind = cluster && check(story, command, cluster);
-      return kind ? { kind, at: command.at, text: `${command.line} at ${clockOf(story, command.at)}` } : [];
+      return kind ? { kind, at: command.at, text: `${command.line} at ${formatStoryTime(story, command.at)}` } : [];
     });
   });
 
-type Check = (story: Story, command: Command, cluster: Restored) => string | undefined;
+type Check = (story: Story, command: Command, cluster: RestoredContents) => string | undefined;
 
 /** A rejected command has not created anything, so another command created that cluster. */
 const notEmpty: Check = (_, { line, status }, { isWhole }) =>
@@ -23,12 +30,12 @@ const notEmpty: Check = (_, { line, status }, { isWhole }) =>
 const oldKeys: Check = (story, command, { isWhole }) => {
   const since = emptiedAt(story, command.at);
   if (!isPlain(command) || !isWhole || since === undefined) return undefined;
-  const hasReturned = looksIn(story, since, command.at).some(({ contents }) => contents?.isWhole);
+  const hasReturned = snapshotsBetween(story, since, command.at).some(({ contents }) => contents?.isWhole);
   return hasReturned ? undefined : 'a restore brings back the keys from before an empty one';
 };
 
 const oldEngine: Check = (story, { at }, { runs }) => {
-  const had = looksIn(story, 0, at).findLast((look) => look.runs)?.runs;
+  const had = snapshotsBetween(story, 0, at).findLast((look) => look.runs)?.runs;
   return runs && had && compareEngines(runs, had) < 0 ? 'a restore undoes an upgrade of the engine' : undefined;
 };
 

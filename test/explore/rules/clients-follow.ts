@@ -1,6 +1,14 @@
 import { formatEpoch } from '../../../functions/shared/epoch.ts';
 import { isA } from '../events.ts';
-import { clockOf, type Finding, type Follower, isHindered, MINUTE_MS, type Snapshot, type Story } from '../story.ts';
+import {
+  type Finding,
+  type Follower,
+  formatStoryTime,
+  isHindered,
+  MINUTE_MS,
+  type Snapshot,
+  type Story,
+} from '../story.ts';
 
 const WITHIN_MS = 3 * MINUTE_MS;
 
@@ -21,7 +29,7 @@ export const clientsFollow = (story: Story): readonly Finding[] => {
       const kind = `not those of the ${of}${isPartitioned ? ', while a link is cut' : ''}`;
       if (at - from <= WITHIN_MS || findings.has(kind)) continue;
       const held = epoch ? `"${formatEpoch(epoch)}"` : 'no epoch';
-      const text = `${region} could know of ${writer} from ${clockOf(story, from)} on, and a client there has ${held} at ${clockOf(story, at)}`;
+      const text = `${region} could know of ${writer} from ${formatStoryTime(story, from)} on, and a client there has ${held} at ${formatStoryTime(story, at)}`;
       findings.set(kind, { kind, at, text });
     }
   }

@@ -1,12 +1,12 @@
 import { regionsOfRunsIn } from '../readings/words.ts';
 import {
   type Command,
-  clockOf,
   type Finding,
-  looksIn,
+  formatStoryTime,
   MINUTE_MS,
-  type Restored,
+  type RestoredContents,
   type Story,
+  snapshotsBetween,
   type Task,
 } from '../story.ts';
 
@@ -19,7 +19,7 @@ export const dataIsKept = (story: Story): readonly Finding[] =>
       const kind = check(story, command);
       return kind === undefined
         ? []
-        : { kind, at: command.at, text: `${command.line} at ${clockOf(story, command.at)}` };
+        : { kind, at: command.at, text: `${command.line} at ${formatStoryTime(story, command.at)}` };
     }),
   );
 
@@ -37,7 +37,7 @@ const moveBy = ({ moves }: Story, { at, endedAt, status }: Command): Story['move
 export const clusterBy = (
   { restored }: Story,
   { at, endedAt, regionsOfRuns, ...answer }: Command,
-): Restored | undefined =>
+): RestoredContents | undefined =>
   restored.find(
     (each) => each.at > at && each.at <= endedAt && (regionsOfRuns ?? regionsOfRunsIn(answer)).includes(each.region),
   );
@@ -57,7 +57,7 @@ const leftGoodCache: Check = (story, command) => {
   const isMeant = (each: Command): boolean =>
     each.line.includes('--fresh') || (each !== command && each.line.includes('--accept'));
   if (story.commands.some((each) => isRestore(each) && isMeant(each) && moveBy(story, each) === move)) return undefined;
-  return looksIn(story, command.at - MINUTE_MS, move.at - 1).every(({ contents }) => contents?.isWhole)
+  return snapshotsBetween(story, command.at - MINUTE_MS, move.at - 1).every(({ contents }) => contents?.isWhole)
     ? 'clients are moved from a cache that has its data'
     : undefined;
 };

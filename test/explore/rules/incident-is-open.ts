@@ -1,10 +1,10 @@
 import { isA } from '../events.ts';
-import { type Incident, incidentsOf, isDelayedSwitch, isOfServices } from '../pager.ts';
+import { type Incident, incidentsOf, isAboutServices, isDelayedSwitch } from '../pager.ts';
 import { isBeginning, listedIn, reportsMove } from '../readings/pages.ts';
 import {
-  clockOf,
   type Finding,
-  faultsIn,
+  faultsBetween,
+  formatStoryTime,
   isAttended,
   MINUTE_MS,
   type SeenAlert,
@@ -33,19 +33,19 @@ export const incidentIsOpen = (story: Story): readonly Finding[] =>
     const incidents = incidentsOf(story).filter((each) => isSwitch(each) || isAbout(story, each, from));
     let pageableAt = from;
     for (const { at, canTell } of outage) {
-      if (!canTell || isAttended(story, at) || faultsIn(story, at, at).some((fault) => isA(fault, 'snsFails')))
+      if (!canTell || isAttended(story, at) || faultsBetween(story, at, at).some((fault) => isA(fault, 'snsFails')))
         pageableAt = at;
       const opened = incidents.filter((each) => each.at <= at);
       if (opened.some(({ resolvedAt }) => resolvedAt > at - HANDOVER_MS)) continue;
       const wasPaged = opened.some((each) => each.at > pageableAt && !isSwitch(each));
-      const isHindered = faultsIn(story, pageableAt, at).some(({ hinders }) => hinders);
+      const isHindered = faultsBetween(story, pageableAt, at).some(({ hinders }) => hinders);
       if (!wasPaged && at <= pageableAt + (isHindered ? SWITCH_MS : PAGE_MS)) continue;
       return {
         kind: opened.some(({ resolvedAt }) => resolvedAt > from)
           ? 'it is resolved while the cache is down'
           : 'none opens',
         at,
-        text: `it is down from ${clockOf(story, from)} on, and no incident is open at ${clockOf(story, at)}`,
+        text: `it is down from ${formatStoryTime(story, from)} on, and no incident is open at ${formatStoryTime(story, at)}`,
       };
     }
     return [];
@@ -59,7 +59,7 @@ const isAbout = ({ name }: Story, incident: Incident<SeenAlert>, from: number): 
   const listed = listedIn(incident);
   if (listed) return listed.includes(name) && isBeginning(incident);
   return (
-    !isOfServices(incident) &&
+    !isAboutServices(incident) &&
     !incident.key.includes('backup-age') &&
     (isBeginning(incident) || incident.at >= from - 3 * MINUTE_MS)
   );

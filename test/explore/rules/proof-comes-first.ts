@@ -1,5 +1,5 @@
 import { deletedByWordsIn, deletionsIn, hasCreatedCluster, hasPlannedRow, saysUnproven } from '../readings/words.ts';
-import { clockOf, type Finding, isUnproven, looksIn, type Story } from '../story.ts';
+import { type Finding, formatStoryTime, isUnproven, type Story, snapshotsBetween } from '../story.ts';
 import { type Text, textsOf } from './texts.ts';
 
 /**
@@ -14,7 +14,7 @@ export const proofComesFirst = (story: Story): readonly Finding[] => [
       checks.flatMap((check) => {
         const { at, source } = text;
         const kind = check(text, story);
-        return kind === undefined ? [] : { kind, at, text: `"${source}" at ${clockOf(story, at)}` };
+        return kind === undefined ? [] : { kind, at, text: `"${source}" at ${formatStoryTime(story, at)}` };
       }),
     ),
 ];
@@ -22,13 +22,15 @@ export const proofComesFirst = (story: Story): readonly Finding[] => [
 const falseProof = (story: Story): readonly Finding[] => {
   const { canLoad, testedAt = Infinity, provenAt: at } = { ...story.serverless };
   if (at === undefined || (canLoad && testedAt < at)) return [];
-  return [{ kind: 'a proof, and no test has loaded the data', at, text: `it is written at ${clockOf(story, at)}` }];
+  return [
+    { kind: 'a proof, and no test has loaded the data', at, text: `it is written at ${formatStoryTime(story, at)}` },
+  ];
 };
 
 type Check = (text: Text, story: Story) => string | undefined;
 
 const advisesDeletion: Check = (text, story) => {
-  const looks = looksIn(story, 0, text.at);
+  const looks = snapshotsBetween(story, 0, text.at);
   const ids = [...deletionsIn(text).map(({ id }) => id), ...deletedByWordsIn(text)];
   const isRestored = (id: string) => story.restored.some((each) => each.id === id && each.at <= text.at);
   if (ids.some((id) => id === story.looks[0]?.cluster && !isRestored(id))) return 'advice to delete the original cache';

@@ -1,9 +1,17 @@
 import { isA } from '../events.ts';
 import { incidentsOf } from '../pager.ts';
 import { followedIn, followingIn, isRestartStuck } from '../readings/services.ts';
-import { isReverted, lacks, type ServiceLook } from '../services.ts';
-import { clockOf, type Finding, faultsIn, lookEveryMs, looksIn, MINUTE_MS, type Story } from '../story.ts';
-import { always, couldSee, isBlind, PASS_MS } from './service-looks.ts';
+import { isReverted, lacks, type ServiceSnapshot } from '../services.ts';
+import {
+  type Finding,
+  faultsBetween,
+  formatStoryTime,
+  MINUTE_MS,
+  type Story,
+  snapshotEveryMs,
+  snapshotsBetween,
+} from '../story.ts';
+import { always, couldSee, isBlind, PASS_MS } from './service-snapshots.ts';
 
 /** How long tasks may keep an old host before an incident must open: during a rollout, and after it has failed. */
 const SLOW_MS = 19 * MINUTE_MS;
@@ -16,8 +24,8 @@ const REVERTED_MS = 3 * MINUTE_MS;
 
 /** ECS services pick up their Region's host, or an incident opens. Everything reported about them is true. */
 export const servicesFollow = (story: Story): readonly Finding[] => [
-  ...story.regions.flatMap((region) => unwoken(story, region)),
-  ...story.regions.flatMap((region) => unwokenByRevert(story, region)),
+  ...story.regions.flatMap((region) => findMissingIncidents(story, region)),
+  ...story.regions.flatMap((region) => findUnpagedReverts(story, region)),
   ...untruePages(story),
   ...untrueStatus(story),
 ];
@@ -28,7 +36,7 @@ const phases = {
   ended: 'without a rollout',
 };
 
-const unwoken = (story: Story, region: string): readonly Finding[] => {
+const findMissingIncidents = (story: Story, region: string): readonly Finding[] => {
   const isOpen = incidentIn(story, region);
   let since = { host: '', old: 0, failed: 0 };
   for (const { at, services = [] } of story.looks) {
@@ -38,13 +46,13 @@ const unwoken = (story: Story, region: string): readonly Finding[] => {
     if (service?.rollout !== 'failed' || isBlind(story, region, at)) since.failed = at;
     const isLate = at - since.old > SLOW_MS || at - since.failed > FAILED_MS;
     if (!isLate || isOpen(at)) continue;
-    const text = `tasks in ${region} lack ${host} from ${clockOf(story, since.old)} on, and no incident of that is open at ${clockOf(story, at)}`;
+    const text = `tasks in ${region} lack ${host} from ${formatStoryTime(story, since.old)} on, and no incident of that is open at ${formatStoryTime(story, at)}`;
     return [{ kind: `nobody is woken ${phases[service?.rollout ?? 'ended']}`, at, text }];
   }
   return [];
 };
 
-const unwokenByRevert = (story: Story, region: string): readonly Finding[] => {
+const findUnpagedReverts = (story: Story, region: string): readonly Finding[] => {
   const isOpen = incidentIn(story, region);
   const published = new Set<string>();
   let since = 0;
@@ -54,7 +62,7 @@ const unwokenByRevert = (story: Story, region: string): readonly Finding[] => {
     const isWrong = published.size > 1 && service && isReverted(service);
     if (!isWrong || isBlind(story, region, at)) since = at;
     if (at - since <= REVERTED_MS || isOpen(at)) continue;
-    const text = `new tasks in ${region} get ${service?.fixed} from ${clockOf(story, since)} on, and no incident of that is open at ${clockOf(story, at)}`;
+    const text = `new tasks in ${region} get ${service?.fixed} from ${formatStoryTime(story, since)} on, and no incident of that is open at ${formatStoryTime(story, at)}`;
     return [{ kind: 'nobody is woken after a revert', at, text }];
   }
   return [];
@@ -70,10 +78,10 @@ const untruePages = (story: Story): readonly Finding[] =>
   story.pages.flatMap((page) => {
     const { at, region } = page;
     const host = followedIn(page);
-    const around = { region, from: at - lookEveryMs, to: at + lookEveryMs };
+    const around = { region, from: at - snapshotEveryMs, to: at + snapshotEveryMs };
     // The cause of a page may come after the last snapshot before it.
     const lately = { region, from: at - 3 * MINUTE_MS, to: around.to };
-    const couldKnow = looksIn(story, lately.from, at).every(({ informed }) => informed.includes(region));
+    const couldKnow = snapshotsBetween(story, lately.from, at).every(({ informed }) => informed.includes(region));
     const kinds = {
       '"follow", and an old task runs': always(story, around, (each) => lacks(each, host)),
       '"follow", to a replaced host': host && couldKnow && always(story, lately, ({ newest }) => newest !== host),
@@ -82,7 +90,7 @@ const untruePages = (story: Story): readonly Finding[] =>
         !isBlind(story, region, at) &&
         always(story, lately, (each) => each.rollout === 'ended' && !lacks(each, each.published) && !isReverted(each)),
     };
-    const text = `${clockOf(story, at)} "${page.subject}"`;
+    const text = `${formatStoryTime(story, at)} "${page.subject}"`;
     return Object.entries(kinds).flatMap(([kind, isSo]) => (isSo ? { kind, at, text } : []));
   });
 
@@ -93,16 +101,16 @@ const untruePages = (story: Story): readonly Finding[] =>
 const untrueStatus = (story: Story): readonly Finding[] =>
   story.commands.flatMap((command) => {
     const { at, endedAt } = command;
-    const isOld = (each: ServiceLook): boolean => lacks(each, each.published) && lacks(each, each.newest);
-    const isBehind = (each: ServiceLook): boolean => lacks(each, each.newest);
-    const [from, to] = [at - lookEveryMs, endedAt + lookEveryMs];
+    const isOld = (each: ServiceSnapshot): boolean => lacks(each, each.published) && lacks(each, each.newest);
+    const isBehind = (each: ServiceSnapshot): boolean => lacks(each, each.newest);
+    const [from, to] = [at - snapshotEveryMs, endedAt + snapshotEveryMs];
     const readsAll =
-      looksIn(story, from, to).every(({ services }) => services?.length === story.regions.length) &&
-      !faultsIn(story, from, to).some((fault) => isA(fault, 'parameterStoreFails')) &&
+      snapshotsBetween(story, from, to).every(({ services }) => services?.length === story.regions.length) &&
+      !faultsBetween(story, from, to).some((fault) => isA(fault, 'parameterStoreFails')) &&
       !story.events.some((event) => isA(event, 'parameterEdited') && event.at <= to);
     // gdf reads the record from the last pass, which does not include later releases.
     const isNews = (region: string): boolean =>
-      looksIn(story, from, to).some(({ services }) =>
+      snapshotsBetween(story, from, to).some(({ services }) =>
         services?.some((each) => each.region === region && isReverted(each)),
       ) && !(couldSee(story, region, at) && always(story, { region, from: at - PASS_MS, to: at }, isReverted));
     return followingIn(command)
@@ -111,6 +119,6 @@ const untrueStatus = (story: Story): readonly Finding[] =>
       .map((region) => ({
         kind: 'gdf says "follows", and an old task runs',
         at,
-        text: `${region} at ${clockOf(story, at)}`,
+        text: `${region} at ${formatStoryTime(story, at)}`,
       }));
   });

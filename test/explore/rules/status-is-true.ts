@@ -1,18 +1,18 @@
 import { isA } from '../events.ts';
-import { awaited, isDelayedSwitch, troubleOf } from '../pager.ts';
+import { awaited, getIncidentTopic, isDelayedSwitch } from '../pager.ts';
 import { listedIn } from '../readings/pages.ts';
 import { showsUnserved } from '../readings/verdicts.ts';
 import { hasDownRow, showsNothingToDo } from '../readings/words.ts';
 import {
   type Command,
-  clockOf,
-  excerptOf,
   type Finding,
-  faultsIn,
-  lookEveryMs,
-  looksIn,
+  faultsBetween,
+  formatExcerpt,
+  formatStoryTime,
   MINUTE_MS,
   type Story,
+  snapshotEveryMs,
+  snapshotsBetween,
 } from '../story.ts';
 
 /** The maximum age of the state that `gdf status` shows. */
@@ -26,19 +26,19 @@ export const statusIsTrue = (story: Story): readonly Finding[] =>
   story.commands
     .filter(({ line, at }) => line.startsWith('gdf status') && at > story.beganAt + RECENT_MS)
     .flatMap((command) => {
-      const kind = untruthOf(story, command);
-      const said = excerptOf(command, 2);
+      const kind = findFalseStatus(story, command);
+      const said = formatExcerpt(command, 2);
       return kind === undefined
         ? []
-        : { kind, at: command.at, text: `at ${clockOf(story, command.at)} it says: ${said}` };
+        : { kind, at: command.at, text: `at ${formatStoryTime(story, command.at)} it says: ${said}` };
     });
 
 /** Clients recently moved to a cluster that failed before the next snapshot. */
 const hasServedUnseen = ({ moves, events }: Story, at: number): boolean =>
   moves
-    .filter((move) => move.at > at - RECENT_MS && move.at <= at + lookEveryMs)
+    .filter((move) => move.at > at - RECENT_MS && move.at <= at + snapshotEveryMs)
     .some((move) =>
-      events.some((each) => each.by === 'fault' && each.at <= move.at && each.at > move.at - lookEveryMs),
+      events.some((each) => each.by === 'fault' && each.at <= move.at && each.at > move.at - snapshotEveryMs),
     );
 
 /**
@@ -47,11 +47,11 @@ const hasServedUnseen = ({ moves, events }: Story, at: number): boolean =>
  */
 const isAboutCaches = (story: Story, incident: { readonly key: string }, at: number): boolean =>
   incident.key.includes('caches-unwatched') ||
-  (isDelayedSwitch(incident) && faultsIn(story, at, at).some((fault) => isA(fault, 'unwatched')));
+  (isDelayedSwitch(incident) && faultsBetween(story, at, at).some((fault) => isA(fault, 'unwatched')));
 
-const untruthOf = (story: Story, { at, status, ...answer }: Command): string | undefined => {
+const findFalseStatus = (story: Story, { at, status, ...answer }: Command): string | undefined => {
   // DNS clients follow a changed record within its TTL.
-  const lately = looksIn(story, at - RECENT_MS, at + MINUTE_MS);
+  const lately = snapshotsBetween(story, at - RECENT_MS, at + MINUTE_MS);
   const stranded = lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
   if (status === 0 && stranded && !hasServedUnseen(story, at))
     return `it exits with 0, and clients of ${stranded.replace(/the parameter in .*/, 'one parameter')} cannot write`;
@@ -67,5 +67,5 @@ const untruthOf = (story: Story, { at, status, ...answer }: Command): string | u
     .find(
       (incident) => incident.resolvedAt > at + 6 * MINUTE_MS && (story.isCache || !isAboutCaches(story, incident, at)),
     );
-  return open && showsNothingToDo(answer) ? `"Nothing to do" beside ${troubleOf(story, open)}` : undefined;
+  return open && showsNothingToDo(answer) ? `"Nothing to do" beside ${getIncidentTopic(story, open)}` : undefined;
 };

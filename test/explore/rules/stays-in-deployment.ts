@@ -1,5 +1,5 @@
 import { unnamedIn } from '../readings/words.ts';
-import { clockOf, type Finding, type Story } from '../story.ts';
+import { type Finding, formatStoryTime, type Story } from '../story.ts';
 
 /**
  * In a named deployment, pages and gdf output never contain a command or name that refers to the unnamed deployment.
@@ -10,6 +10,6 @@ export const staysInDeployment = (story: Story): readonly Finding[] => {
     ...story.pages.map((page) => ({ ...page, source: page.subject })),
     ...story.commands.map((command) => ({ ...command, source: command.line })),
   ].flatMap(({ at, source, ...text }) =>
-    unnamedIn(text).map((kind) => ({ kind, text: `"${source}" names ${kind} at ${clockOf(story, at)}` })),
+    unnamedIn(text).map((kind) => ({ kind, text: `"${source}" names ${kind} at ${formatStoryTime(story, at)}` })),
   );
 };

@@ -1,9 +1,9 @@
-import type { Quotation, Told } from '../readings/reading.ts';
+import type { ProductOutput, Quotation } from '../readings/reading.ts';
 import { hasRestoreRow, restoresIn } from '../readings/words.ts';
 import type { Command, Story } from '../story.ts';
 
 /** A page or the output of gdf. */
-export interface Text extends Told, Pick<Command, 'shared'> {
+export interface Text extends ProductOutput, Pick<Command, 'shared'> {
   readonly at: number;
   /** The subject of a page, or a command line. */
   readonly source: Quotation;

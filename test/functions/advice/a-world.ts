@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import type { RegionReading } from '../../../cli/status/read-region.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
-import { storedVerdict } from '../../../cli/status/stored-verdict.ts';
-import { besideEvidence } from '../../../functions/advice/beside-evidence.ts';
+import { evaluateStoredAvailability } from '../../../cli/status/stored-availability.ts';
+import { getExtraObservations } from '../../../functions/advice/extra-observations.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
-import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { rememberCheck } from '../../../functions/decision/probe-history.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
-import { failedWriteOf } from '../../../functions/health/failed-write.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
+import { toFailedWrite } from '../../../functions/health/failed-write.ts';
 import { standbyDown } from '../../../functions/health/standby.ts';
-import { gravityOf } from '../../../functions/paging/gravity.ts';
-import { review } from '../../../functions/problems/memory.ts';
+import { getOutageSeverity } from '../../../functions/paging/severity.ts';
+import { reviewAlerts } from '../../../functions/problems/memory.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, east, instant, memberView, now, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
@@ -60,7 +60,7 @@ const viewOf = ({ membership, preferred, change }: World) => {
 };
 
 /** Returns the `TouchCache` response in a Region, `left` checks ago. */
-const touchIn = (world: World, region: string, left: number): TouchAnswer => {
+const touchIn = (world: World, region: string, left: number): TouchResponse => {
   const isFaulty = left < world.checks;
   const fault = isFaulty ? world.primary : 'well';
   const [wrote, isLost] = [fault === 'well', fault.endsWith('lost')];
@@ -84,7 +84,7 @@ const probeIn = (world: World, region: string): ProbeMemory | undefined => {
   for (let left = world.checks + 3; left >= 0; left--) {
     const answer = touchIn(world, region, left);
     const check = { datastore: 'sessions', role, answer, at: ago(left * 10), intervalMs: 10_000 } as const;
-    probe = { ...rememberCheck(probe, check), failedWrite: failedWriteOf(answer, { role, to: east }) };
+    probe = { ...rememberCheck(probe, check), failedWrite: toFailedWrite(answer, { role, to: east }) };
   }
   return probe;
 };
@@ -96,12 +96,12 @@ export type Unread = readonly (readonly [region: string, part: (typeof parts)[nu
  * Returns the standby Region's assessment of a world and the stored state that gdf then finds, excluding the parts that
  * gdf cannot read.
  */
-export const seenIn = (world: World, unread: Unread = []) => {
+export const observeWorld = (world: World, unread: Unread = []) => {
   const since = ago(world.checks * 10);
   const isLost = world.primary === 'Region lost';
   const datastore = datastoreOf(world);
   const members = Object.keys(datastore.replicationGroups);
-  const isDark = (region: string) => (region === east ? isLost : region === third && world.preferred === 'lost');
+  const isUnreachable = (region: string) => (region === east ? isLost : region === third && world.preferred === 'lost');
   const group = answered(viewOf(world));
   const published = answered(recordOf(east, 1));
   const call = world.change === 'promotion' ? intent(2, { calledAt: instant(since) }) : undefined;
@@ -117,7 +117,7 @@ export const seenIn = (world: World, unread: Unread = []) => {
   const observation = primaryLost({
     datastore,
     clientAlarms: [],
-    groups: new Map(members.map((region) => [region, isDark(region) ? failed('dark') : group])),
+    groups: new Map(members.map((region) => [region, isUnreachable(region) ? failed('dark') : group])),
     ...(world.membership === 'left' && { member: answered(alone) }),
     touch: answered(touchIn(world, west, 0)),
     probe: probeIn(world, west),
@@ -126,7 +126,11 @@ export const seenIn = (world: World, unread: Unread = []) => {
   const assessed = assessObservation(observation, memory);
   const { availability } = assessed.situation;
 
-  const [at, gravity, detail] = [instant(since), gravityOf(availability, { isDark: isLost }), standbyDown(observation)];
+  const [at, gravity, detail] = [
+    instant(since),
+    getOutageSeverity(availability, { isUnreachable: isLost }),
+    standbyDown(observation),
+  ];
   const outage = {
     since: at,
     downSince: at,
@@ -134,11 +138,14 @@ export const seenIn = (world: World, unread: Unread = []) => {
     worst: { gravity, since: at },
     revision: 1,
   };
-  const { standing } = review([], { found: detail ? [{ reason: 'StandbyDown', detail }] : [], now: new Date(now) });
+  const { standing } = reviewAlerts([], {
+    found: detail ? [{ reason: 'StandbyDown', detail }] : [],
+    now: new Date(now),
+  });
   const regions = members.map((region): RegionReading => {
     const silent = parts.filter(
       (part) =>
-        isDark(region) ||
+        isUnreachable(region) ||
         (region === third && world.preferred === 'unread' && part === 'memory') ||
         unread.some(([r, p]) => r === region && p === part),
     );
@@ -154,6 +161,11 @@ export const seenIn = (world: World, unread: Unread = []) => {
     };
   });
   const stored = { datastore, regions, readAt: now };
-  const status: Status = { ...stored, name: 'sessions', availability: storedVerdict(stored), lastChange: undefined };
-  return { evidence: assessed.evidence, beside: besideEvidence(observation, assessed), availability, status };
+  const status: Status = {
+    ...stored,
+    name: 'sessions',
+    availability: evaluateStoredAvailability(stored),
+    lastChange: undefined,
+  };
+  return { evidence: assessed.evidence, beside: getExtraObservations(observation, assessed), availability, status };
 };

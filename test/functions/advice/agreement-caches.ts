@@ -1,32 +1,32 @@
 import fc from 'fast-check';
-import type { CacheReading, CacheRegion } from '../../../cli/caches/read-cache.ts';
+import type { CacheRegion, CacheState } from '../../../cli/caches/read-cache.ts';
 import type { ClusterView, Restores, WatchPorts } from '../../../functions/backup-ports.ts';
-import { conditionOf } from '../../../functions/backups/advice/condition.ts';
-import { chooseRefuge, refugesOf } from '../../../functions/backups/advice/refuges.ts';
-import { lastingObstacles, refugeOf } from '../../../functions/backups/checks/refuge.ts';
-import { isSame } from '../../../functions/backups/clusters.ts';
+import { getClusterCondition } from '../../../functions/backups/advice/condition.ts';
+import { chooseRestoreTarget, listRestoreTargets } from '../../../functions/backups/advice/restore-targets.ts';
+import { getRecoveryRegion, listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
+import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { cacheAvailability } from '../../../functions/backups/io/availability.ts';
 import { countKeys } from '../../../functions/backups/io/count-keys.ts';
-import { keepLastCheck, readLastCheck, readLastPublished } from '../../../functions/backups/io/notes.ts';
+import { readLastCheck, readLastPublished, saveLastCheck } from '../../../functions/backups/io/records.ts';
 import { readRunOrStopped } from '../../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
 import { watchCache } from '../../../functions/backups/io/watch.ts';
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import type { CacheOutageSeen } from '../../../functions/backups/watch/outage-seen.ts';
-import { type Cluster, idsIn, sparesOf } from '../../../functions/contract/backup-clusters.ts';
+import type { ObservedCacheOutage } from '../../../functions/backups/watch/observed-outage.ts';
+import { type Cluster, clusterIdsInRegion, listSpareClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { regionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { type ComposedPage, composePage } from '../../../functions/paging/pages/compose.ts';
 import type { CallResult } from '../../../functions/ports.ts';
-import { addressOf } from '../../../functions/restart/changes.ts';
-import { statesIn } from '../../../functions/restart/service-state.ts';
+import { getTaskAddress } from '../../../functions/restart/changes.ts';
+import { listServiceStates } from '../../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../../functions/shared/call-result.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { readPublishedIn } from '../../../functions/state/io/read-published.ts';
-import { canonical } from '../../../functions/state/published-parameter.ts';
+import { canonicalJson } from '../../../functions/state/published-parameter.ts';
 import { Hooks } from '../../support/ports/hooks.ts';
 import { journalTwin } from '../../support/ports/journal.ts';
 import { parametersTwin } from '../../support/ports/published.ts';
@@ -78,14 +78,14 @@ export type CacheWorld = typeof cacheWorlds extends fc.Arbitrary<infer T> ? T : 
 interface CacheScene {
   readonly world: CacheWorld;
   readonly pages: readonly ComposedPage[];
-  readonly reading: CacheReading;
+  readonly reading: CacheState;
 }
 
 /**
  * Runs `WatchCaches` in both Regions: before the fault, until the fault is paged, and after the cluster and the network
  * have recovered. If clients are not in the home Region, the first page comes from the restore that moved them.
  */
-export const playCache = async (world: CacheWorld) => {
+export const simulateCache = async (world: CacheWorld) => {
   const stage = stageOf(world);
   const healed: CacheWorld = { ...world, fault: 'none', outOfReach: 'nothing', run: 'none', record: 'right' };
   const before = await play(stage, healed, [0]);
@@ -94,7 +94,7 @@ export const playCache = async (world: CacheWorld) => {
   const alarms = await Promise.all(
     during.pages
       .filter(({ kind }) => kind === 'began')
-      .map(async (page) => ({ page, seen: await seenBy(stage, page) })),
+      .map(async (page) => ({ page, seen: await readPageInputs(stage, page) })),
   );
   const restored = world.usedIn === away ? [restoredPage(stage)] : [];
   const after = await play(stage, healed, [14]);
@@ -131,7 +131,7 @@ const stageOf = (world: CacheWorld) => {
     tls: false,
   };
   const parameters = parametersTwin(new Hooks(), { here: home, dark: new Set() });
-  for (const region of regions) parameters.set(region, names.endpointParameter(name), canonical(parameter));
+  for (const region of regions) parameters.set(region, names.endpointParameter(name), canonicalJson(parameter));
   const [ofHome, ofAway] = [journalTwin(new Hooks()), journalTwin(new Hooks())];
   return {
     ...{ cache, inUse, parameter, parameters, world, now },
@@ -152,13 +152,13 @@ const answers = ({ outOfReach, usedIn }: CacheWorld, region: string, here = regi
 
 const viewOf = ({ world, inUse }: Stage, cluster: Cluster): ClusterView | undefined => {
   const ofUsed = world.fault === 'deleted' || world.fault === 'creating' ? world.fault : 'available';
-  const status = isSame(inUse, cluster) ? ofUsed : world[isSame(spare, cluster) ? 'spare' : 'other'];
+  const status = isSameCluster(inUse, cluster) ? ofUsed : world[isSameCluster(spare, cluster) ? 'spare' : 'other'];
   return status === 'deleted' ? undefined : { status, backup: manifest.backup };
 };
 
 const restoresIn = ({ world, cache }: Stage, here?: string): Restores => ({
   list: async (region, status) => {
-    const exists = status === world.run && region === refugeOf(cache, world.usedIn);
+    const exists = status === world.run && region === getRecoveryRegion(cache, world.usedIn);
     return answers(world, region, here) ? answered(exists ? [{ ...aRun, region }] : []) : failed('dark');
   },
 });
@@ -171,7 +171,7 @@ const touchOf = ({ world: { fault, record }, cache, inUse }: Stage, isReached: b
     remote: { reach: wrote || refusal ? 'alive' : 'unreachable', wrote, refusal },
     local: { reach: 'alive', shards: [{ shard: '0', role: 'master', keys: 10 }] },
     names: [{ name: 'catalog.example.internal', outcome: 'found', cname, txt: [] }],
-    spares: sparesOf(cache),
+    spares: listSpareClusters(cache),
   };
 };
 
@@ -218,7 +218,7 @@ const play = async (stage: Stage, world: CacheWorld, minutes: readonly number[])
   Object.assign(stage, { world, pages: [] });
   const subnet = { reason: 'RestoreWouldFail', subject: 'subnet', detail: 'd', todo: 't', since: ago(0) } as const;
   const check = { checkedAt: ago(0), settings: 's', findings: world.lacks === 'a subnet' ? [subnet] : [] };
-  for (const region of Object.keys(stage.cache.restore)) await keepLastCheck(stage.journalIn(region), name, check);
+  for (const region of Object.keys(stage.cache.restore)) await saveLastCheck(stage.journalIn(region), name, check);
   for (const minute of minutes) {
     stage.now = new Date(now.getTime() + minute * minuteMs);
     for (const here of regions.filter((region) => answers(world, region)))
@@ -235,9 +235,9 @@ const play = async (stage: Stage, world: CacheWorld, minutes: readonly number[])
  * Returns the result that `readCache` would return. That function creates its own adapters, so it cannot use these
  * ports.
  */
-const readingOf = async (stage: Stage): Promise<CacheReading> => {
+const readingOf = async (stage: Stage): Promise<CacheState> => {
   const { cache, world, parameter } = stage;
-  const host = { address: addressOf(parameter), changedAt: ago(0), publishedAt: ago(0) };
+  const host = { address: getTaskAddress(parameter), changedAt: ago(0), publishedAt: ago(0) };
   const note = answered(aNote({ hosts: { [name]: host } }));
   const listed = regionsWithServices(cache).map((region) => ({
     ...{ region, services: [web] },
@@ -247,20 +247,24 @@ const readingOf = async (stage: Stage): Promise<CacheReading> => {
     ...{ deployment: unnamedDeployment, name, cache, follows: undefined, stopped: undefined, now: stage.now },
     ...(await readRunOrStopped(restoresIn(stage), { name, regions })),
     regions: await Promise.all(regions.map((region) => regionOf(stage, region))),
-    services: statesIn({ regions: listed, published: parameter, now: stage.now }),
+    services: listServiceStates({ regions: listed, published: parameter, now: stage.now }),
   };
 };
 
 const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
   const { cache, world, inUse } = stage;
   const read = <T>(value: T): CallResult<T> => (answers(world, region) ? answered(value) : failed('dark'));
-  const both = idsIn(cache, region).map((id) => ({ region, id, found: read(viewOf(stage, { region, id })) }));
+  const both = clusterIdsInRegion(cache, region).map((id) => ({
+    region,
+    id,
+    found: read(viewOf(stage, { region, id })),
+  }));
   const journal = stage.journalIn(region);
   const { standing = [] } = { ...(await journal.readReconcile(name)) };
   const passed = { at: ago(0), execution: 'one', settings: 's', rtoSeconds: 720, rpoSeconds: 60, isDataProven: true };
   return {
     region,
-    cluster: (both.find((each) => isSame(inUse, each)) ?? chooseRefuge(both)).found,
+    cluster: (both.find((each) => isSameCluster(inUse, each)) ?? chooseRestoreTarget(both)).found,
     ...(both.length > 1 && { both }),
     // `WatchCaches` fails while the local cluster rejects its credentials.
     watchAlarm: world.fault === 'WRONGPASS' && region === inUse.region && answers(world, region) ? 'ALARM' : 'OK',
@@ -281,7 +285,7 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
  * A page does not include its step, so this reads the page's inputs again. The test checks that they produce the same
  * page.
  */
-const seenBy = async (stage: Stage, { region: here, outage }: ComposedPage): Promise<CacheOutageSeen> => {
+const readPageInputs = async (stage: Stage, { region: here, outage }: ComposedPage): Promise<ObservedCacheOutage> => {
   const { cache, inUse, parameter, world } = stage;
   const ports = portsIn(stage, here);
   const subject = { here, name, cache };
@@ -290,8 +294,8 @@ const seenBy = async (stage: Stage, { region: here, outage }: ComposedPage): Pro
     ...cluster,
     found: answers(world, cluster.region, here) ? answered(viewOf(stage, cluster)) : failed('dark'),
   });
-  const { found, ...refuge } = chooseRefuge(
-    refugesOf(cache, { ...inUse, condition: conditionOf(availability) }).map(read),
+  const { found, ...refuge } = chooseRestoreTarget(
+    listRestoreTargets(cache, { ...inUse, condition: getClusterCondition(availability) }).map(read),
   );
   return {
     ...{ ...subject, inUse, availability, outage, refuge, now: stage.now },
@@ -299,8 +303,8 @@ const seenBy = async (stage: Stage, { region: here, outage }: ComposedPage): Pro
     used: inUse.region === here ? read(inUse).found : undefined,
     unused: valueIfAnswered(found),
     held: await countKeys(ports, subject, refuge),
-    isRefugeSilent: found.outcome === 'dark',
-    obstacles: refuge.region === here ? lastingObstacles(await readLastCheck(ports.journal, name)) : [],
+    isTargetUnreachable: found.outcome === 'dark',
+    obstacles: refuge.region === here ? listPersistentBlockers(await readLastCheck(ports.journal, name)) : [],
   };
 };
 

@@ -1,27 +1,27 @@
 import fc from 'fast-check';
 import type { Status } from '../../../cli/status/read-status.ts';
-import { storedVerdict } from '../../../cli/status/stored-verdict.ts';
+import { evaluateStoredAvailability } from '../../../cli/status/stored-availability.ts';
 import type { Config, Datastore } from '../../../functions/contract/config.ts';
-import { regionsWithServices, servicesOf } from '../../../functions/contract/ecs-services.ts';
+import { listEcsServices, regionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import type { Page } from '../../../functions/contract/page.ts';
-import { servicesIn } from '../../../functions/contract/protected-caches.ts';
+import { listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
-import type { RestartNote } from '../../../functions/contract/restarts.ts';
+import type { RestartRecord } from '../../../functions/contract/restarts.ts';
 import { composePage } from '../../../functions/paging/pages/compose.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { addressOf, withHosts } from '../../../functions/restart/changes.ts';
+import { getTaskAddress, withHosts } from '../../../functions/restart/changes.ts';
 import { pageServices } from '../../../functions/restart/io/page-services.ts';
-import type { Pass } from '../../../functions/restart/io/pass.ts';
+import type { RestartPass } from '../../../functions/restart/io/pass.ts';
 import { watchServices } from '../../../functions/restart/io/watch-services.ts';
-import { statesIn } from '../../../functions/restart/service-state.ts';
+import { listServiceStates } from '../../../functions/restart/service-state.ts';
 import type { ServiceView } from '../../../functions/restart-ports.ts';
-import { canonical } from '../../../functions/state/published-parameter.ts';
+import { canonicalJson } from '../../../functions/state/published-parameter.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
 import { config as base, east, sessions, west } from '../../support/sessions.ts';
 import { after, aNote, aService, at, container, deployed } from '../restart/fixtures.ts';
-import { calm, parts, seenIn } from './a-world.ts';
+import { calm, observeWorld, parts } from './a-world.ts';
 
 const old = deployed(-3600, { isPrimary: false });
 
@@ -34,13 +34,16 @@ const views = {
   'reads no host': aService({ deployments: [deployed(1)], taskDefinition: 'without the host' }),
   'could not restart again': aService({ deployments: [deployed(1)], minimumHealthyPercent: 100, maximumPercent: 100 }),
 } satisfies Record<string, ServiceView>;
-export type Fate = keyof typeof views;
+export type RolloutOutcome = keyof typeof views;
 
-const fates = fc.array(fc.constantFrom<Fate>('follows', ...(Object.keys(views) as Fate[])), { maxLength: 2 });
+const rolloutOutcomes = fc.array(
+  fc.constantFrom<RolloutOutcome>('follows', ...(Object.keys(views) as RolloutOutcome[])),
+  { maxLength: 2 },
+);
 
 /** The ground truth after a datastore has failed over from us-west-2 to us-east-1. */
 export const serviceWorlds = fc.record({
-  services: fc.record<Record<string, Fate[]>>({ [east]: fates, [west]: fates }),
+  services: fc.record<Record<string, RolloutOutcome[]>>({ [east]: rolloutOutcomes, [west]: rolloutOutcomes }),
   /**
    * `behind`: the Region still publishes its local cluster, and an earlier cutover restarted its services to use that
    * cluster.
@@ -54,7 +57,7 @@ export type ServiceWorld = typeof serviceWorlds extends fc.Arbitrary<infer T> ? 
  * Returns the failover page, followed by the pages that `Restart` sends in each Region and the state that gdf reads.
  * These are captured while the services are in the world's state, and again after an operator has repaired them.
  */
-export const playServices = async (world: ServiceWorld) => {
+export const simulateServices = async (world: ServiceWorld) => {
   const datastore = datastoreOf(world);
   const config = { ...base, datastores: { sessions: datastore } };
   const passes = regionsWithServices(datastore)
@@ -107,19 +110,19 @@ const datastoreOf = ({ services, paths }: ServiceWorld): Datastore => ({
 });
 
 /** `Restart` has detected the new host and called ECS. */
-const passIn = (world: ServiceWorld, { config, here }: { config: Config; here: string }): Pass => {
-  const services = servicesIn(config, here);
+const passIn = (world: ServiceWorld, { config, here }: { config: Config; here: string }): RestartPass => {
+  const services = listServicesInRegion(config, here);
   const parameter = publishedIn(world, here);
   const host = { region: parameter.primaryRegion, members: ['primary'], changedAt: at(0), publishedAt: at(0) };
   const before = aNote({ hosts: { sessions: { address: 'earlier:6379', changedAt: at(-1), publishedAt: at(-1) } } });
-  const hosts = { sessions: { ...host, address: addressOf(parameter) } };
-  let note: RestartNote = withHosts(before, { services, hosts, now: after(0) });
+  const hosts = { sessions: { ...host, address: getTaskAddress(parameter) } };
+  let note: RestartRecord = withHosts(before, { services, hosts, now: after(0) });
   for (const { restart } of Object.values(note.services)) Object.assign(restart ?? {}, { state: 'rolling' });
-  const changeNote: Pass['changeNote'] = async (change) => {
+  const updateRecord: RestartPass['updateRecord'] = async (change) => {
     note = change(note);
     return note;
   };
-  return { config, here, services, changeNote };
+  return { config, here, services, updateRecord };
 };
 
 const portsIn = (world: ServiceWorld, { here, second, pages }: { here: string; second: number; pages: Page[] }) => {
@@ -129,38 +132,40 @@ const portsIn = (world: ServiceWorld, { here, second, pages }: { here: string; s
     pager: { page, resolve: page },
     ecs: {
       read: async ({ service }: { service: string }) =>
-        answered(views[world.services[here]?.[Number(service)] as Fate]),
+        answered(views[world.services[here]?.[Number(service)] as RolloutOutcome]),
       readContainers: async (arn: string) =>
         answered(container(arn === 'without the host' ? { reads: [] } : {}).definition.value.containers),
     },
     parameters: {
       read: async (region: string) =>
-        isUp(world, region) ? answered({ value: canonical(publishedIn(world, region)), version: 1 }) : failed('dark'),
+        isUp(world, region)
+          ? answered({ value: canonicalJson(publishedIn(world, region)), version: 1 })
+          : failed('dark'),
     },
   };
   return ports as never;
 };
 
-const { status: healthy } = seenIn(calm);
-const { status: alone } = seenIn(
+const { status: healthy } = observeWorld(calm);
+const { status: alone } = observeWorld(
   calm,
   parts.map((part) => [west, part]),
 );
 
 const statusOf = async (
   world: ServiceWorld,
-  { datastore, passes, now }: { datastore: Datastore; passes: readonly Pass[]; now: Date },
+  { datastore, passes, now }: { datastore: Datastore; passes: readonly RestartPass[]; now: Date },
 ): Promise<Status> => {
   const regions = (isUp(world, west) ? healthy : alone).regions.map((each) =>
     isUp(world, each.region) ? { ...each, published: answered(publishedIn(world, each.region)) } : each,
   );
   const listed = regionsWithServices(datastore).map(async (region) => {
-    const note = await passes.find(({ here }) => here === region)?.changeNote((same) => same);
-    return { region, services: servicesOf(datastore, region), note: note ? answered(note) : failed('dark') };
+    const note = await passes.find(({ here }) => here === region)?.updateRecord((same) => same);
+    return { region, services: listEcsServices(datastore, region), note: note ? answered(note) : failed('dark') };
   });
-  const services = statesIn({ regions: await Promise.all(listed), published: present, now });
+  const services = listServiceStates({ regions: await Promise.all(listed), published: present, now });
   const stored = { ...healthy, datastore, regions, services };
-  return { ...stored, availability: storedVerdict(stored) };
+  return { ...stored, availability: evaluateStoredAvailability(stored) };
 };
 
 const failedOverPage = (world: ServiceWorld): Page => {

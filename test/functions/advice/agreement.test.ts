@@ -1,22 +1,22 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { isCacheWell, leadOfCache } from '../../../cli/caches/cache-status.ts';
-import { adviceOf } from '../../../cli/caches/cache-todo.ts';
-import { doAllFollow } from '../../../cli/services/service-status.ts';
+import { buildCacheHeadline, isCacheHealthy } from '../../../cli/caches/cache-status.ts';
+import { recommendCacheAction } from '../../../cli/caches/cache-todo.ts';
+import { areAllServicesCurrent } from '../../../cli/services/service-status.ts';
 import { canAllWrite } from '../../../cli/status/clients.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
-import { leadOfStatus } from '../../../cli/status/status-lines.ts';
-import { cacheDownPage, stepOf } from '../../../functions/backups/watch/outage-pages.ts';
-import { type Advice, statementsIn } from '../../../functions/contract/advice.ts';
-import type { Verdict } from '../../../functions/contract/availability.ts';
+import { buildDatastoreHeadline } from '../../../cli/status/status-lines.ts';
+import { cacheDownPage, getCacheOutageStep } from '../../../functions/backups/watch/outage-pages.ts';
+import { type Advice, getStatements } from '../../../functions/contract/advice.ts';
+import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
 import { serviceName } from '../../../functions/contract/ecs-services.ts';
-import { groupsOf, laggingAmong } from '../../../functions/paging/lead/groups.ts';
+import { listClientGroups, listLaggingServices } from '../../../functions/paging/lead/groups.ts';
 import { type Lead, nothingToDo } from '../../../functions/paging/lead/lead.ts';
 import type { ComposedPage } from '../../../functions/paging/pages/compose.ts';
 import { printed } from '../../support/printed.ts';
 import { config, east, west } from '../../support/sessions.ts';
-import { type CacheWorld, cacheWorlds, playCache } from './agreement-caches.ts';
-import { type Fate, playServices, type ServiceWorld, serviceWorlds } from './agreement-services.ts';
+import { type CacheWorld, cacheWorlds, simulateCache } from './agreement-caches.ts';
+import { type RolloutOutcome, type ServiceWorld, serviceWorlds, simulateServices } from './agreement-services.ts';
 
 /**
  * Checks several rules against the same worlds. Each world is simulated once, because that takes much longer than any
@@ -44,7 +44,7 @@ const alwaysIn = <World, Played>(
 };
 
 const stated = (code: string, texts: readonly Advice[]) =>
-  texts.flatMap(statementsIn).filter((each) => each.code === code);
+  texts.flatMap(getStatements).filter((each) => each.code === code);
 
 /** The warning that no listed service can use the cluster has no code. It is in line 1, or among the warnings. */
 const caveatsOf = (said: ComposedPage | Lead) => {
@@ -80,7 +80,7 @@ describe('a cache under backups', () => {
     { fault: 'none', lacks: 'a subnet' },
   ];
   const examples = variants.map((each) => ({ ...dead, ...each }));
-  const always = alwaysIn(cacheWorlds, { play: playCache, numRuns: 36, examples });
+  const always = alwaysIn(cacheWorlds, { play: simulateCache, numRuns: 36, examples });
 
   const acceptsWrites = ({ fault, outOfReach }: CacheWorld): boolean =>
     (fault === 'none' || fault === 'WRONGPASS') && outOfReach !== 'its Region';
@@ -88,11 +88,12 @@ describe('a cache under backups', () => {
   test('neither a page nor gdf misreports who can write, and no page gives the all-clear', () =>
     always(({ scenes }) => {
       for (const { world, pages, reading } of scenes) {
-        const { clients: ofGdf } = leadOfCache(reading, '');
-        const ofRecord = (verdict: Verdict) => groupsOf(verdict, reading.cache).find(({ kind }) => kind === 'dns');
+        const { clients: ofGdf } = buildCacheHeadline(reading, '');
+        const findDnsGroup = (verdict: AvailabilityVerdict) =>
+          listClientGroups(verdict, reading.cache).find(({ kind }) => kind === 'dns');
         for (const verdict of [ofGdf, ...pages.map(({ clients }) => clients)]) {
           expect(verdict.state).not.toBe(acceptsWrites(world) ? 'unserved' : 'served');
-          expect(ofRecord(verdict)?.state).not.toBe(world.record === 'right' ? 'unserved' : 'served');
+          expect(findDnsGroup(verdict)?.state).not.toBe(world.record === 'right' ? 'unserved' : 'served');
         }
         const isAlarmed = pages.some(({ kind }) => kind === 'began');
         if (!acceptsWrites(world)) expect([isAlarmed, ofGdf.state]).toEqual([true, 'unserved']);
@@ -105,16 +106,18 @@ describe('a cache under backups', () => {
     await always(({ during, alarms }, world) => {
       // gdf reaches both sides of a network partition.
       if (world.outOfReach === 'the link') return;
-      const { step, move } = adviceOf(during.reading, '');
+      const { step, move } = recommendCacheAction(during.reading, '');
       for (const { page, seen } of alarms) {
         expect(cacheDownPage(seen).todo).toEqual(page.todo);
         // gdf lists the backups and reads the last check in each Region. A page has only the local check.
         const isHidden =
           world.lacks === 'a backup' || (world.lacks === 'a subnet' && seen.refuge?.region !== page.region);
-        expect(step).toBe(stepOf(seen) === 'Restore' && isHidden ? 'CorrectFindings' : stepOf(seen));
+        expect(step).toBe(
+          getCacheOutageStep(seen) === 'Restore' && isHidden ? 'CorrectFindings' : getCacheOutageStep(seen),
+        );
         // The deleted cluster is restored in place, which is not a cutover.
         expect(move?.to).toBe(step === 'ChooseBackup' ? undefined : page.requests?.[0]?.region);
-        agreed.add(stepOf(seen));
+        agreed.add(getCacheOutageStep(seen));
       }
     });
     expect(agreed.size).toBe(11);
@@ -124,21 +127,21 @@ describe('a cache under backups', () => {
     always(({ scenes }) => {
       // During a network partition, a page assumes that the other Region's services are down, but gdf can read them.
       for (const { world, pages, reading } of scenes.filter((each) => each.world.outOfReach !== 'the link')) {
-        const { to = world.usedIn } = { ...adviceOf(reading, '').move };
+        const { to = world.usedIn } = { ...recommendCacheAction(reading, '').move };
         // The cutover that gdf offers, or otherwise the active cluster.
         const kinds = to === world.usedIn ? ['restored', 'over'] : ['began'];
         for (const page of pages.filter(({ kind }) => kinds.includes(kind)))
-          expect(caveatsOf(page)).toEqual(caveatsOf(leadOfCache(reading, '')));
+          expect(caveatsOf(page)).toEqual(caveatsOf(buildCacheHeadline(reading, '')));
       }
     }));
 
   test('gdf exits with 0 only if all clients can write, and is idle only if no problem is open either', () =>
     always(({ scenes }) => {
       for (const { world, pages, reading } of scenes) {
-        if (isCacheWell(reading))
+        if (isCacheHealthy(reading))
           expect([acceptsWrites(world), world.fault, world.record]).toEqual([true, 'none', 'right']);
-        if (!leadOfCache(reading, '').isIdle) continue;
-        expect([isCacheWell(reading), pages.flatMap(({ opens }) => opens ?? [])]).toEqual([true, []]);
+        if (!buildCacheHeadline(reading, '').isIdle) continue;
+        expect([isCacheHealthy(reading), pages.flatMap(({ opens }) => opens ?? [])]).toEqual([true, []]);
         expect(world).toMatchObject({ outOfReach: 'nothing', lacks: 'nothing' });
       }
     }));
@@ -148,11 +151,11 @@ describe('the ECS services of a datastore', () => {
   const examples = (['could not restart again', 'fails to start', 'reads no host'] as const).map(
     (fate): ServiceWorld => ({ services: { [east]: ['follows', fate], [west]: [] }, oldRegion: 'follows', paths: [] }),
   );
-  const always = alwaysIn(serviceWorlds, { play: playServices, numRuns: 36, examples });
-  const leadIn = (status: Status): Lead => leadOfStatus(status, { flags: '', config });
+  const always = alwaysIn(serviceWorlds, { play: simulateServices, numRuns: 36, examples });
+  const leadIn = (status: Status): Lead => buildDatastoreHeadline(status, { flags: '', config });
 
   /** The services that have one of these outcomes, in the Regions that respond and publish the new host. */
-  const faring = ({ services, oldRegion }: ServiceWorld, ...fates: Fate[]): string[] =>
+  const faring = ({ services, oldRegion }: ServiceWorld, ...fates: RolloutOutcome[]): string[] =>
     (oldRegion === 'follows' ? [east, west] : [east]).flatMap((region) =>
       (services[region] ?? []).flatMap((fate, i) => (fates.includes(fate) ? `production/${i} in ${region}` : [])),
     );
@@ -177,7 +180,7 @@ describe('the ECS services of a datastore', () => {
       for (const region of [east, west]) {
         const doFollow = ({ services = [] }: Status): boolean => {
           const own = services.filter((each) => each.region === region && !each.isSilent);
-          return own.length > 0 && laggingAmong(own).length === 0;
+          return own.length > 0 && listLaggingServices(own).length === 0;
         };
         const first = scenes.find(({ status }) => doFollow(status));
         const paged = scenes.map(
@@ -205,7 +208,7 @@ describe('the ECS services of a datastore', () => {
     always(({ failedOver, scenes }) => {
       for (const { world, pages, status } of scenes) {
         const { state, isIdle } = leadIn(status);
-        const isWell = canAllWrite(status) && doAllFollow(status.services);
+        const isWell = canAllWrite(status) && areAllServicesCurrent(status.services);
         const lagging = faring(world, 'restarts', 'fails to start', 'reads no host');
         expect([isWell, state === 'served']).toEqual(
           Array(2).fill(lagging.length === 0 && world.oldRegion !== 'behind'),

@@ -2,21 +2,21 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { isReady, readinessOfStatus } from '../../../cli/ready/datastore-readiness.ts';
 import { canAllWrite } from '../../../cli/status/clients.ts';
-import { factsOfStatus } from '../../../cli/status/facts.ts';
+import { collectStatusFacts } from '../../../cli/status/facts.ts';
+import { describeNextStep } from '../../../cli/status/next-step.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
-import { todoOf } from '../../../cli/status/todo.ts';
-import { besideEvidence } from '../../../functions/advice/beside-evidence.ts';
+import { getExtraObservations } from '../../../functions/advice/extra-observations.ts';
 import type { Facts } from '../../../functions/advice/facts.ts';
-import { factsOfEvidence } from '../../../functions/advice/facts-of-evidence.ts';
-import { factsOfVerdict } from '../../../functions/advice/facts-of-verdict.ts';
+import { factsFromAvailability } from '../../../functions/advice/facts-from-availability.ts';
+import { factsFromEvidence } from '../../../functions/advice/facts-from-evidence.ts';
 import { failoverTarget, nextStep } from '../../../functions/advice/next-step.ts';
 import type { StepCode } from '../../../functions/advice/step.ts';
-import { todoFor } from '../../../functions/advice/words.ts';
+import { describeStepIfAny } from '../../../functions/advice/step-text.ts';
 import { decide } from '../../../functions/decision/decide.ts';
-import { outcomeOf } from '../../../functions/failover/outcome.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
+import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { printed } from '../../support/printed.ts';
@@ -24,7 +24,7 @@ import { answered, failed, primaryLost, recordOf } from '../../support/readings.
 import { aRun } from '../../support/run.ts';
 import { config, east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
 import { third } from '../../support/three-regions.ts';
-import { calm, parts, seenIn, worlds } from './a-world.ts';
+import { calm, observeWorld, parts, worlds } from './a-world.ts';
 
 const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): void =>
   fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns, includeErrorInReport: true });
@@ -35,14 +35,14 @@ const passesReady = (status: Status): boolean =>
 
 test('a page, a stopped run, gdf status and gdf ready agree on the verdict and the next step', () =>
   always(worlds, (world) => {
-    const { evidence, beside, availability, status } = seenIn(world);
+    const { evidence, beside, availability, status } = observeWorld(world);
     const isServed = world.primary === 'well';
     expect([availability.state === 'served', canAllWrite(status)]).toEqual([isServed, isServed]);
     const isPair = world.membership === 'associated' && world.preferred === 'none';
     if (isPair) expect(passesReady(status)).toBe(isServed && !world.isStandbyDown);
     if (isServed) return;
     const decision = decide(evidence, sessions.policy, now);
-    const page = unservedPage({
+    const page = unavailablePage({
       datastore: 'sessions',
       region: west,
       outage: instant(now),
@@ -52,19 +52,19 @@ test('a page, a stopped run, gdf status and gdf ready agree on the verdict and t
       beside,
     });
     const state = { run: aRun({ trigger: 'manual' }), assessment: { ...assessmentOf(), evidence, decision } };
-    const outcome = outcomeOf(state, { region: west, closedAt: instant(now) });
+    const outcome = buildRunOutcome(state, { region: west, closedAt: instant(now) });
     // gdf also has the checks from the primary Region, so it may have information that the standby does not.
     expect([status.availability.state, 'unknown']).toContain(availability.state);
     // The operator who starts a run has already chosen its Region, so the run does not defer to another Region.
-    const { code } = nextStep(factsOfEvidence(evidence, { availability, beside }));
+    const { code } = nextStep(factsFromEvidence(evidence, { availability, beside }));
     if (code !== 'DeferTo') expect(outcomePage({ outcome, state, availability }).todo).toEqual(page.todo);
     // gdf recommends the best-placed Region. That Region's page is not part of a world.
     const isFit = world.membership === 'associated' && !world.isStandbyDown;
     if (world.preferred === 'well' || (world.preferred === 'unable' && !isFit))
-      return expect(factsOfStatus(status)).toMatchObject({ standby: { region: third }, leaving: undefined });
+      return expect(collectStatusFacts(status)).toMatchObject({ standby: { region: third }, leaving: undefined });
     if (world.preferred === 'disassociating' && world.membership !== 'associated')
-      return expect(factsOfStatus(status)).toMatchObject({ standby: undefined, leaving: third });
-    expect(todoOf(status, { flags: '', config })?.slice(0, printed(page.todo).length)).toBe(
+      return expect(collectStatusFacts(status)).toMatchObject({ standby: undefined, leaving: third });
+    expect(describeNextStep(status, { flags: '', config })?.slice(0, printed(page.todo).length)).toBe(
       page.todo && printed(page.todo),
     );
   }));
@@ -78,8 +78,8 @@ test('missing data never leads to an all-clear, a failover away from a healthy p
   always(
     fc.tuple(worlds, unreadParts),
     ([world, unread]) => {
-      const { status } = seenIn(world, unread);
-      const { code } = nextStep(factsOfStatus(status));
+      const { status } = observeWorld(world, unread);
+      const { code } = nextStep(collectStatusFacts(status));
       expect(code).not.toBe('Nothing');
       const hasStandby =
         (world.membership === 'associated' && !world.isStandbyDown) || ['well', 'unable'].includes(world.preferred);
@@ -91,8 +91,8 @@ test('missing data never leads to an all-clear, a failover away from a healthy p
 
 test('if gdf cannot read anything, it suggests a longer timeout', () => {
   const all = [east, west].flatMap((region) => parts.map((part) => [region, part] as const));
-  const { status } = seenIn(calm, all);
-  expect(todoOf(status, { flags: '', config })).toMatch(/could not be read.*--timeout/);
+  const { status } = observeWorld(calm, all);
+  expect(describeNextStep(status, { flags: '', config })).toMatch(/could not be read.*--timeout/);
 });
 
 /** Most facts are usually absent. Otherwise, the first rules would hide the later ones. */
@@ -111,7 +111,7 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
     dns: seldom({ endpoint: 'e', record: { name: 'n', state: 'elsewhere' } }),
   }),
   primary: fc.constantFrom(east, undefined),
-  isPrimarySilent: fc.boolean(),
+  isPrimaryUnresponsive: fc.boolean(),
   standby: fc.constantFrom(
     undefined,
     { region, isDown: false, after: undefined },
@@ -123,11 +123,11 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   separated: seldom(west),
   successor: seldom(west),
   leaving: seldom(west),
-  isLoginRefused: rarely,
+  isAuthRejected: rarely,
   isContested: rarely,
   unpublished: seldom(west),
   asking: seldomSome([west], [west, east]),
-  underWay: seldom<Facts['underWay']>(
+  activity: seldom<Facts['activity']>(
     { kind: 'run', region },
     { kind: 'checks', region },
     { kind: 'takeover' },
@@ -142,7 +142,7 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   ),
   problem: seldom(...['NotDemoted', 'JournalBehind', 'StandbyDown'].map((reason) => ({ reason, region }))),
   paused: seldom(west),
-  remark: seldom<Facts['remark']>(
+  caveat: seldom<Facts['caveat']>(
     { code: 'EndCooldown', until: now },
     { code: 'CheckClients', reason: 'writes-fail', region },
     ...['probe-ran', 'primary-down'].map((reason) => ({ code: 'ReadAlarm', reason, region }) as const),
@@ -172,15 +172,15 @@ test('for any facts, a failover requires evidence of an outage and a readable st
   always(
     anyFacts,
     (facts) => {
-      const { availability, standby, isPrimarySilent, separated, unread, problem, paused, remark } = facts;
+      const { availability, standby, isPrimaryUnresponsive, separated, unread, problem, paused, caveat } = facts;
       const { state, misled, dns, cutOff } = availability;
       const step = nextStep(facts);
       if (losingData.includes(step.code) || failoverTarget(facts)) {
-        expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
+        expect(state === 'unserved' || (state === 'unknown' && isPrimaryUnresponsive)).toBe(true);
         expect([standby?.isDown, separated ?? facts.leaving ?? facts.unpublished]).toEqual([false, undefined]);
       }
-      if (todoFor(step) === undefined)
-        expect([state, misled ?? dns ?? cutOff ?? unread[0] ?? problem ?? paused ?? remark]).toEqual([
+      if (describeStepIfAny(step) === undefined)
+        expect([state, misled ?? dns ?? cutOff ?? unread[0] ?? problem ?? paused ?? caveat]).toEqual([
           'served',
           undefined,
         ]);
@@ -211,30 +211,30 @@ test.each<[StepCode, what: string, Partial<Facts>]>([
   ['Publish', 'the only other problem is a reminder', { unpublished: west, problem: { reason: 'NoStandby', region } }],
 ])('the next step is %s if %s', (code, _, facts) => {
   const standby = { region, isDown: false, after: undefined };
-  expect(nextStep({ ...factsOfVerdict(unserved, undefined), standby, ...facts }).code).toBe(code);
+  expect(nextStep({ ...factsFromAvailability(unserved, undefined), standby, ...facts }).code).toBe(code);
 });
 
 test('data that arrives while the Regions report different primaries is attributed to a takeover', () => {
-  const { evidence } = seenIn({ ...calm, change: 'scaling' });
+  const { evidence } = observeWorld({ ...calm, change: 'scaling' });
   const contested = { ...evidence, roles: { ...evidence.roles, disagree: [outside] } };
-  expect([evidence, contested].map((each) => factsOfEvidence(each).underWay?.kind)).toEqual(['change', 'takeover']);
+  expect([evidence, contested].map((each) => factsFromEvidence(each).activity?.kind)).toEqual(['change', 'takeover']);
 });
 
 test('no run recommends a failover to a standby whose keys and heartbeat are both unreadable', () => {
   const { evidence } = assessmentOf({ target: { faults: ['it rejects the credentials'], faultCodes: ['Unread'] } });
   const targets = (['unknown', 'stopped'] as const).map((verdict) =>
-    failoverTarget(factsOfEvidence({ ...evidence, dataArriving: { ...evidence.dataArriving, verdict } })),
+    failoverTarget(factsFromEvidence({ ...evidence, dataArriving: { ...evidence.dataArriving, verdict } })),
   );
   expect(targets).toEqual([undefined, west]);
 });
 
 test('READONLY indicates a takeover only if the parameter points to the primary', () => {
-  const { evidence } = seenIn({ ...calm, change: 'scaling' });
+  const { evidence } = observeWorld({ ...calm, change: 'scaling' });
   const availability = { ...unserved, refusal: 'READONLY' };
   const kinds = [east, west].map(
     (expected) =>
-      factsOfEvidence({ ...evidence, roles: { ...evidence.roles, expected } }, { availability, beside: undefined })
-        .underWay?.kind,
+      factsFromEvidence({ ...evidence, roles: { ...evidence.roles, expected } }, { availability, beside: undefined })
+        .activity?.kind,
   );
   expect(kinds).toEqual(['takeover', 'change']);
 });
@@ -247,5 +247,5 @@ test.each([
   const dark = unpublished ? [] : [[east, failed('dark')] as const];
   const published = new Map([[west, answered(recordOf(west, 2))]]);
   const observation = primaryLost({ groups: new Map<string, CallResult<GroupView>>([...groups, ...dark]), published });
-  expect(besideEvidence(observation, assessObservation(observation, undefined)).unpublished).toBe(unpublished);
+  expect(getExtraObservations(observation, assessObservation(observation, undefined)).unpublished).toBe(unpublished);
 });

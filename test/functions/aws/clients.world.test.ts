@@ -4,7 +4,7 @@ import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { afterEach, expect, test } from '@jest/globals';
 import { clientOptions } from '../../../functions/aws/clients.ts';
 import type { CallProfile } from '../../../functions/aws/deadlines.ts';
-import { failureKindOf } from '../../../functions/shared/call-result.ts';
+import { classifyCallFailure } from '../../../functions/shared/call-result.ts';
 import { aWorld } from '../a-world.ts';
 
 const stops: (() => void)[] = [];
@@ -31,7 +31,7 @@ const ask = async (reach: CallProfile, answer: http.RequestListener) => {
   });
   const began = performance.now();
   const error: unknown = await client.send(new GetParameterCommand({ Name: '/x' })).catch((reason: unknown) => reason);
-  return { darkness: failureKindOf(error), tookMs: performance.now() - began, requests };
+  return { darkness: classifyCallFailure(error), tookMs: performance.now() - began, requests };
 };
 
 test('another Region that does not respond counts as unreachable after 2 s and is called only once', async () => {

@@ -65,18 +65,18 @@ test.each<[string, noted: ApprovalRequest | undefined, used: ApprovalRequest]>([
 test('a run can decline only its own request, and only before it is used', async () => {
   await take('run-1');
   await kept.ask('sessions', asked());
-  expect(await kept.noteDecline('sessions', 'run-2', at(3))).toBe(false);
-  expect(await kept.noteDecline('sessions', 'run-1', at(3))).toBe(true);
+  expect(await kept.recordDecline('sessions', 'run-2', at(3))).toBe(false);
+  expect(await kept.recordDecline('sessions', 'run-1', at(3))).toBe(true);
   expect(await kept.accept('sessions', intent, asked())).toBe(false);
 
   await kept.ask('sessions', asked());
   await kept.accept('sessions', intent, asked());
-  expect(await kept.noteDecline('sessions', 'run-1', at(6))).toBe(false);
+  expect(await kept.recordDecline('sessions', 'run-1', at(6))).toBe(false);
 });
 
 const separation = { calledAt: at(8), approval: asked({ asked: { ...asked().asked, action: 'separate' } }) };
 const note = (parts: Partial<typeof separation> = {}, epoch = intent.epoch) =>
-  kept.noteSeparation('sessions', epoch, { ...separation, ...parts });
+  kept.recordSeparation('sessions', epoch, { ...separation, ...parts });
 /** A promotion under epoch 2 did not restore writes, and approval for a separation was requested. */
 const stuck = async (): Promise<void> => {
   await take('run-1');
@@ -97,7 +97,7 @@ test('one write records the separation on its epoch and uses up the approval, on
 test.each<[string, change: () => Promise<unknown>, attempt: () => Promise<boolean>]>([
   ['no run has the claim', () => kept.release('sessions', 'run-1'), () => note()],
   ['a newer approval request exists', () => kept.ask('sessions', asked({ askedAt: at(3) })), () => note()],
-  ['an operator declined', () => kept.noteDecline('sessions', 'run-1', at(3)), () => note()],
+  ['an operator declined', () => kept.recordDecline('sessions', 'run-1', at(3)), () => note()],
   ['the intent has another epoch', async () => {}, () => note({}, { counter: 3, region: west })],
   ['the approval expired', async () => {}, () => note({ calledAt: at(10) })],
 ])('no separation is recorded if %s', async (_, change, attempt) => {

@@ -54,8 +54,8 @@ test("only the claim owner can yield or release the claim, and only the owner's 
   expect(await kept.setYielding('sessions', 'run-2', true)).toBe(false);
   expect(await kept.release('sessions', 'run-2')).toBe(false);
   expect(await kept.setYielding('sessions', 'run-1', true)).toBe(true);
-  expect(await kept.noteMoot('sessions', 'run-2', instant(now - 1))).toBe(false);
-  expect(await kept.noteMoot('sessions', 'run-1', instant(now))).toBe(true);
+  expect(await kept.recordObsoleteRequest('sessions', 'run-2', instant(now - 1))).toBe(false);
+  expect(await kept.recordObsoleteRequest('sessions', 'run-1', instant(now))).toBe(true);
   expect((await incident()).claim).toMatchObject({ yielding: true, mootAt: instant(now) });
   for (const _ of ['once', 'again']) expect(await kept.release('sessions', 'run-1')).toBe(true);
   expect((await incident()).claim).toBeUndefined();
@@ -71,7 +71,7 @@ test('only the owner of the claim can accept an epoch, and a repeated write of t
   for (const _ of ['once', 'again']) expect(await kept.accept('sessions', intent('run-1'))).toBe(true);
   expect(await kept.accept('sessions', intent('run-1', { calledAt: instant(now) }))).toBe(false);
   // A late duplicate of the write must not remove the progress that was recorded since.
-  await kept.noteProgress('sessions', epoch, { verifiedAt: instant(now) });
+  await kept.recordProgress('sessions', epoch, { verifiedAt: instant(now) });
   expect(await kept.accept('sessions', intent('run-1'))).toBe(false);
   expect((await incident()).intent).toEqual(intent('run-1', { verifiedAt: instant(now) }));
 });
@@ -94,9 +94,9 @@ test('progress is recorded only on the intent of the same epoch', async () => {
   await take('run-1');
   await kept.accept('sessions', intent('run-1'));
   const progress = { publishedAt: instant(now) };
-  expect(await kept.noteProgress('sessions', { counter: 1, region: west }, progress)).toBe(false);
-  expect(await kept.noteProgress('sessions', { counter: 2, region: east }, progress)).toBe(false);
-  expect(await kept.noteProgress('sessions', epoch, progress)).toBe(true);
+  expect(await kept.recordProgress('sessions', { counter: 1, region: west }, progress)).toBe(false);
+  expect(await kept.recordProgress('sessions', { counter: 2, region: east }, progress)).toBe(false);
+  expect(await kept.recordProgress('sessions', epoch, progress)).toBe(true);
   expect((await incident()).intent).toEqual(intent('run-1', progress));
 });
 

@@ -4,7 +4,7 @@ import { prerequisites } from '../../../functions/aws/prerequisites.ts';
 import { secrets } from '../../../functions/aws/secrets.ts';
 import { topology } from '../../../functions/aws/topology.ts';
 import { isAbsent } from '../../../functions/backups/parameter/trust.ts';
-import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { AwsError, type Service } from '../../../sandbox/aws/service.ts';
 import { atHome, away, home, ofServerless, serverless, withSpare } from '../backups/a-backup.ts';
@@ -22,7 +22,7 @@ test('a serverless cache is created from all files, with its limits, its users a
   const manifest = { ...ofServerless, settings: { limits: { maxGb: 10, minEcpu: 1000 } } };
   const requests: unknown[] = [];
   const CreateServerlessCache = (input: unknown) => ({ count: requests.push(input) });
-  const order = clusterOrder({ manifest, bucket: 'own' }, { cache, region: away });
+  const order = buildCreateRequest({ manifest, bucket: 'own' }, { cache, region: away });
   await clusters(worldOf(cache, { CreateServerlessCache })).create(order as never, undefined);
   expect(requests).toEqual([
     {
@@ -49,7 +49,7 @@ test.each([
     const manifest = { ...ofServerless, settings: { snapshotRetentionDays, dailySnapshotTime: '03:00' } };
     const times: unknown[] = [];
     const CreateServerlessCache = (input: unknown) => ({ count: times.push(Object(input).DailySnapshotTime) });
-    const order = clusterOrder({ manifest, bucket: 'own' }, { cache: serverless, region: away });
+    const order = buildCreateRequest({ manifest, bucket: 'own' }, { cache: serverless, region: away });
     await clusters(worldOf(serverless, { CreateServerlessCache })).create(order as never, undefined);
     expect(times).toEqual([time]);
   },

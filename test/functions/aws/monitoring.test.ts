@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { childrenOf, metricView } from '../../../functions/aws/alarm-view.ts';
+import { metricView, parseChildAlarms } from '../../../functions/aws/alarm-view.ts';
 import { monitoring } from '../../../functions/aws/monitoring.ts';
 import { AwsError, type Operation } from '../../../sandbox/aws/service.ts';
 import { ago, west } from '../../support/sessions.ts';
@@ -146,7 +146,7 @@ test.each([
   ['AT_LEAST(50%, NOT OK, (arn:aws:cloudwatch:us-west-2:111122223333:alarm:a))', ['a']],
   ['TRUE', []],
 ])('the rule %s references the alarms %j', (rule, expected) => {
-  expect(childrenOf(rule)).toEqual(expected);
+  expect(parseChildAlarms(rule)).toEqual(expected);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { clusters } from '../../../functions/aws/clusters.ts';
 import { prerequisites } from '../../../functions/aws/prerequisites.ts';
-import type { ClusterOrder } from '../../../functions/contract/restore.ts';
+import type { CreateClusterRequest } from '../../../functions/contract/restore.ts';
 import { AwsError } from '../../../sandbox/aws/service.ts';
 import { createElasticache } from '../../../sandbox/aws/services/elasticache.ts';
 import { realClock } from '../../../sandbox/clock.ts';
@@ -53,7 +53,7 @@ test.each([
   ]);
 });
 
-test.each<[string, Partial<ClusterOrder>, object]>([
+test.each<[string, Partial<CreateClusterRequest>, object]>([
   ['durable', { userGroups: ['App'], kept: { durability: 'sync' } }, { durability: 'sync', userGroup: 'app' }],
   ['optional-tls', { kept: { isTlsOptional: true } }, { isTlsOptional: true }],
 ])(

@@ -10,12 +10,12 @@ const all = ['chat', 'pager', 'plain'];
 /** Builds a pager with three topics, some of which reject every message. */
 const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => {
   const composites: string[] = [];
-  const took: string[] = [];
+  const accepted: string[] = [];
   const notPaged: string[] = [];
   const publish = ({ TopicArn, ...form }: { TopicArn: string }) => {
     const name = TopicArn.replace(arn(''), '');
     if (refusing.includes(name)) throw new AwsError('AuthorizationError', `not ${name}`, { status: 403 });
-    (JSON.stringify(form).includes('NOT PAGED: s') ? notPaged : took).push(name);
+    (JSON.stringify(form).includes('NOT PAGED: s') ? notPaged : accepted).push(name);
     if (JSON.stringify(form).includes('AlarmRule') && !JSON.stringify(form).includes('Trigger\\"'))
       composites.push(name);
     return { MessageId: 'm' };
@@ -23,7 +23,12 @@ const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => 
   const { world } = frontWorld([scripted('sns', 'Publish', [publish])]);
   const arns = { topicArn: arn('plain'), pagerTopicArn: arn('pager'), chatTopicArn: arn('chat') };
   const config = { ...world.settings.config, fewerWakes };
-  return { took, notPaged, composites, port: topics({ ...world, settings: { ...world.settings, ...arns, config } }) };
+  return {
+    took: accepted,
+    notPaged,
+    composites,
+    port: topics({ ...world, settings: { ...world.settings, ...arns, config } }),
+  };
 };
 
 const quiet: Message = { subject: 's', body: 'b', chat: { body: 'b', thread: undefined }, pager: { resolves: ['k'] } };
@@ -39,10 +44,10 @@ test.each<[refusing: string[], isSent: boolean, what: string, Message]>([
 ])(
   'if %j reject the page, the other topics receive it. It counts as sent: %s, if it %s',
   async (refusing, isSent, _, page) => {
-    const { port, took } = pagerWith(refusing);
+    const { port, took: accepted } = pagerWith(refusing);
     const result = await port.page(page).then(() => 'sent', String);
     expect(result).toMatch(isSent ? 'sent' : 'not plain');
-    expect(took.toSorted()).toEqual(all.filter((name) => !refusing.includes(name)));
+    expect(accepted.toSorted()).toEqual(all.filter((name) => !refusing.includes(name)));
   },
 );
 
@@ -57,9 +62,9 @@ test.each<[refusing: string, what: string, told: string[], Message]>([
 });
 
 test('only the pager is notified of a resolution that does not need a page, and a test reports the topic that rejects it', async () => {
-  const { port, took } = pagerWith(['chat']);
+  const { port, took: accepted } = pagerWith(['chat']);
   await port.resolve(quiet);
-  expect(took).toEqual(['pager']);
+  expect(accepted).toEqual(['pager']);
   const failures = (await port.test(waking)).filter(({ failure }) => failure);
   expect(failures).toEqual([{ channel: 'chat', failure: expect.stringContaining('not chat') }]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { separation } from '../../../functions/aws/separation.ts';
-import { topology, topologyAskedOnce } from '../../../functions/aws/topology.ts';
+import { singleAttemptTopology, topology } from '../../../functions/aws/topology.ts';
 import { AwsError, type Operation } from '../../../sandbox/aws/service.ts';
 import { east, west } from '../../support/sessions.ts';
 import { frontWorld, scripted } from './front-world.ts';
@@ -83,7 +83,7 @@ test('a failed request to this Region is retried, unless the caller asks for one
   expect(await topology(membersFrom(...answers)).readMember(west, 'sessions-usw2')).toMatchObject({
     outcome: 'answered',
   });
-  expect(await topologyAskedOnce(membersFrom(...answers)).readMember(west, 'sessions-usw2')).toMatchObject({
+  expect(await singleAttemptTopology(membersFrom(...answers)).readMember(west, 'sessions-usw2')).toMatchObject({
     outcome: 'dark',
   });
 });

@@ -1,8 +1,8 @@
 import config from '../../../failover.config.ts';
-import type { Counted } from '../../../functions/backups/restore/compare-clusters.ts';
+import type { CountedCluster } from '../../../functions/backups/restore/compare-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
-import type { Restoration } from '../../../functions/contract/restore.ts';
+import type { OpenedRestore } from '../../../functions/contract/restore.ts';
 
 export const [home, away] = ['us-east-1', 'us-west-2'];
 export const catalog = config.backups?.catalog as BackedUpCache;
@@ -64,7 +64,7 @@ export const ofServerless: Manifest = {
 };
 
 /** A run that began ten minutes ago. */
-export const aRestoration = (more: Partial<Restoration> = {}): Restoration => ({
+export const aRestoration = (more: Partial<OpenedRestore> = {}): OpenedRestore => ({
   cache: 'catalog',
   region: away,
   replicationGroupId: 'catalog-usw2',
@@ -93,7 +93,7 @@ export const aDoubt = {
 } as const;
 
 /** Builds the key count for a Region's cluster. Without `keys`, the cluster cannot be counted. */
-export const counted = (region: string, keys?: number): Counted => ({
+export const counted = (region: string, keys?: number): CountedCluster => ({
   region,
   id: String(catalog.replicationGroups[region]),
   count: keys === undefined ? { outcome: 'unknown', detail: 'no answer' } : answered({ keys, shards: 1 }),

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { isHostOf } from '../../../functions/backups/catalog.ts';
-import { isCurrent, makerOf, regionOfClients } from '../../../functions/backups/take/backup-source.ts';
-import { testClusterOf } from '../../../functions/contract/backup-clusters.ts';
+import { isCacheHost } from '../../../functions/backups/catalog.ts';
+import { chooseBackupRegion, getClientsRegion, isCurrent } from '../../../functions/backups/take/backup-source.ts';
+import { getTestClusterId } from '../../../functions/contract/backup-clusters.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import { closeBackup } from '../../../functions/handlers/close-backup.ts';
 import { openBackup } from '../../../functions/handlers/open-backup.ts';
@@ -22,7 +22,7 @@ test.each([
   'with the primary in %s, %j unresponsive, and members in %j, %s creates the backup',
   (primary, silent, members, maker) => {
     const datastore = { replicationGroups: Object.fromEntries(members.map((region) => [region, 'member'])) };
-    expect(makerOf({ cache: catalog, datastore, primary, silent })).toBe(maker);
+    expect(chooseBackupRegion({ cache: catalog, datastore, primary, silent })).toBe(maker);
   },
 );
 
@@ -83,12 +83,12 @@ test.each([
   ['master.carts-use1.abc123.use1.cache.amazonaws.com', false],
   ['catalog-use1.example.com', false],
 ])('%s is an endpoint of the cache: %s', (host, is) => {
-  expect(isHostOf(catalog, host)).toBe(is);
+  expect(isCacheHost(catalog, host)).toBe(is);
 });
 
 test('a test cluster never uses a configured id', () => {
   const replicationGroups = { [home]: 'restore-test-catalog', [away]: 'restore-test-catalog-2' };
-  expect(testClusterOf({ ...config, backups: { catalog: { ...catalog, replicationGroups } } }, 'catalog')).toBe(
+  expect(getTestClusterId({ ...config, backups: { catalog: { ...catalog, replicationGroups } } }, 'catalog')).toBe(
     'restore-test-catalog-3',
   );
 });
@@ -96,8 +96,8 @@ test('a test cluster never uses a configured id', () => {
 test('a cache is backed up in the Region that the highest trusted epoch points to', () => {
   const [home, confirmed] = ['eu-west-1', [{ ...aDoubt, verdict: 'confirmed' } as const]];
   const inDns = (counter: number) => ({ home, inDns: { counter, region: 'us-west-2' } });
-  expect(regionOfClients([], { home })).toBe(home);
-  expect(regionOfClients(confirmed, inDns(0))).toBe('us-east-1');
-  expect(regionOfClients(confirmed, inDns(2))).toBe('us-west-2');
-  expect(() => regionOfClients([aDoubt], { home })).toThrow('cannot determine');
+  expect(getClientsRegion([], { home })).toBe(home);
+  expect(getClientsRegion(confirmed, inDns(0))).toBe('us-east-1');
+  expect(getClientsRegion(confirmed, inDns(2))).toBe('us-west-2');
+  expect(() => getClientsRegion([aDoubt], { home })).toThrow('cannot determine');
 });

@@ -1,17 +1,17 @@
 import { expect, test } from '@jest/globals';
-import { describe, type Finding } from '../../../functions/backups/checks/findings.ts';
-import { lastingObstacles } from '../../../functions/backups/checks/refuge.ts';
-import { afterUpgrade, beforeNextBackup } from '../../../functions/backups/checks/upgrade.ts';
-import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { type Finding, formatRestoreFinding } from '../../../functions/backups/checks/findings.ts';
+import { listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
+import { addFallbackNote, downgradeUpgradeFinding } from '../../../functions/backups/checks/upgrade.ts';
+import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { compareEngines } from '../../../functions/backups/restore/engine.ts';
-import { attemptsWithoutUpgrade } from '../../../functions/backups/restore/lesser-orders.ts';
+import { attemptsWithoutUpgrade } from '../../../functions/backups/restore/fallback-requests.ts';
+import { getLastKnownState } from '../../../functions/backups/restore/last-known-state.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import { lastKnown } from '../../../functions/backups/restore/present.ts';
 import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
 import { changeWarnings, grownNodeType } from '../../../functions/backups/restore/warnings.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Engine, Manifest } from '../../../functions/contract/manifest.ts';
-import type { ClusterOrder } from '../../../functions/contract/restore.ts';
+import type { CreateClusterRequest } from '../../../functions/contract/restore.ts';
 import { ago, away, catalog, manifest, now, ofServerless } from './a-backup.ts';
 
 const engineOf = (text: string): Engine => {
@@ -27,8 +27,9 @@ const backupOf = (own: Manifest) => ({
   manifest: own,
   missing: [],
 });
-const ofRedis = backupOf({ ...manifest, ...redis, cluster: true });
-const orderOf = (runs?: Engine) => clusterOrder(ofRedis, { cache: catalog, region: away, runs }) as ClusterOrder;
+const redisBackup = backupOf({ ...manifest, ...redis, cluster: true });
+const orderOf = (runs?: Engine) =>
+  buildCreateRequest(redisBackup, { cache: catalog, region: away, runs }) as CreateClusterRequest;
 
 test.each([
   ['valkey 7.2.6', 'redis 7.1.0', 1],
@@ -67,13 +68,13 @@ const checkOf = (seenAt: string) => ({
 });
 
 test.each([
-  ['ElastiCache', { runs: engineOf('valkey 9.0') }, checkOf(ago(0)), [ofRedis], '9.0'],
-  ['a check after the latest backup', {}, checkOf(ago(0)), [ofRedis], '8.2.0'],
-  ['a check, without a backup', {}, checkOf(ago(0)), [{ ...ofRedis, manifest: undefined }], '8.2.0'],
-  ['the latest backup, after the last check', {}, checkOf(ago(9e9)), [ofRedis], '7.1.0'],
-  ['the latest backup', {}, undefined, [ofRedis, backupOf({ ...manifest, dataFrom: ago(0) })], '8.0.1'],
+  ['ElastiCache', { runs: engineOf('valkey 9.0') }, checkOf(ago(0)), [redisBackup], '9.0'],
+  ['a check after the latest backup', {}, checkOf(ago(0)), [redisBackup], '8.2.0'],
+  ['a check, without a backup', {}, checkOf(ago(0)), [{ ...redisBackup, manifest: undefined }], '8.2.0'],
+  ['the latest backup, after the last check', {}, checkOf(ago(9e9)), [redisBackup], '7.1.0'],
+  ['the latest backup', {}, undefined, [redisBackup, backupOf({ ...manifest, dataFrom: ago(0) })], '8.0.1'],
 ])('the current engine is known from %s', (_, read, check, found, version) => {
-  expect(lastKnown(read, { check, found }).runs?.engineVersion).toBe(version);
+  expect(getLastKnownState(read, { check, found }).runs?.engineVersion).toBe(version);
 });
 
 test.each([
@@ -83,7 +84,7 @@ test.each([
   ['cluster mode enabled like its backup', { ...manifest, cluster: true }, { cluster: false }],
 ])('a change that a restore cannot keep is a warning: %s', (words, own, present) => {
   const warnings = changeWarnings({ nodeType: manifest.nodeType, replicas: 1 }, { present, manifest: own });
-  expect(warnings.map(describe).join()).toMatch(new RegExp(words));
+  expect(warnings.map(formatRestoreFinding).join()).toMatch(new RegExp(words));
 });
 
 test('the backup of a serverless cache that has moved to nodes is restored on such nodes', () => {
@@ -94,17 +95,20 @@ const unfit: Finding = { reason: 'RestoreWouldFail', subject: 'parameterGroup', 
 const other: Finding = { ...unfit, subject: 'kmsKey' };
 
 test('a parameter group for the old engine is paged immediately, but does not block a restore until the next backup', () => {
-  const findings = [...afterUpgrade([unfit, other], { from: redis, to: valkey, withoutUpgrade: [other] })];
+  const findings = [...addFallbackNote([unfit, other], { from: redis, to: valkey, withoutUpgrade: [other] })];
   expect(findings[0]?.detail).toMatch(
     /upgraded to Valkey 8.2. It is for redis7. A restore therefore falls back to Redis OSS 7.1/,
   );
   expect(findings.map(({ reason }) => reason)).toEqual(['RestoreWouldFail', 'RestoreWouldFail']);
-  expect(findings.map(beforeNextBackup).map(({ reason }) => reason)).toEqual(['RestoreDiffers', 'RestoreWouldFail']);
-  expect(lastingObstacles({ checkedAt: '', settings: '', findings })).toEqual([other]);
+  expect(findings.map(downgradeUpgradeFinding).map(({ reason }) => reason)).toEqual([
+    'RestoreDiffers',
+    'RestoreWouldFail',
+  ]);
+  expect(listPersistentBlockers({ checkedAt: '', settings: '', findings })).toEqual([other]);
 });
 
 test('a parameter group that fits neither engine would make the restore fail', () => {
-  expect(afterUpgrade([unfit], { from: redis, to: valkey, withoutUpgrade: [unfit] })).toEqual([unfit]);
+  expect(addFallbackNote([unfit], { from: redis, to: valkey, withoutUpgrade: [unfit] })).toEqual([unfit]);
 });
 
 const notesOf = (more: Partial<RestoreFacts>): string => {
@@ -114,7 +118,7 @@ const notesOf = (more: Partial<RestoreFacts>): string => {
     region: away,
     replicationGroupId: 'id',
   };
-  const known = { ...facts, found: [ofRedis], cluster: undefined, servedBy: undefined, now, ...more };
+  const known = { ...facts, found: [redisBackup], cluster: undefined, servedBy: undefined, now, ...more };
   return planRestore(known, () => orderOf(more.present?.runs)).notes.join();
 };
 

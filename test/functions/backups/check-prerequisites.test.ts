@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import {
   checkPrerequisites,
-  type Planned,
+  type PrerequisiteContext,
   type Readings,
   stalePassword,
 } from '../../../functions/backups/checks/check-prerequisites.ts';
@@ -9,7 +9,7 @@ import { answered, away, counted, denied, home, manifest } from './a-backup.ts';
 
 const password = 'Long-enough-1!&#$^<>';
 const settings = { subnetGroup: 'caches', securityGroups: ['sg-1'], parameterGroup: 'own', kmsKey: 'key' };
-const planned: Planned = { region: away, access: { tls: true, auth: 'none' }, settings, manifest };
+const planned: PrerequisiteContext = { region: away, access: { tls: true, auth: 'none' }, settings, manifest };
 const withUsers = { settings: { ...settings, userGroups: ['app'] } };
 const group = (status: string, ...users: string[]) => ({ userGroup: answered({ status, users }) });
 const well: Readings = {
@@ -25,12 +25,12 @@ const well: Readings = {
 const oneZone = { subnetGroup: answered({ vpc: 'vpc-1', zones: 1 }) };
 const absent = answered(undefined);
 
-const found = (readings: Partial<Readings>, plan: Partial<Planned> = {}): string[] =>
+const found = (readings: Partial<Readings>, plan: Partial<PrerequisiteContext> = {}): string[] =>
   checkPrerequisites({ ...well, ...readings }, { ...planned, ...plan }).map(
     ({ reason, detail }) => `${reason}: ${detail}`,
   );
 
-test.each<[string, Partial<Readings>, Partial<Planned>?]>([
+test.each<[string, Partial<Readings>, Partial<PrerequisiteContext>?]>([
   ['secret in us-west-2 cannot be used', { login: { ...denied, code: 'ResourceNotFoundException' } }],
   ['secret in us-west-2 cannot be used', { login: { ...denied, outcome: 'unknown', code: 'SettingMissing' } }],
   ['only with TLS', {}, { access: { tls: false, auth: 'none' } }],
@@ -55,7 +55,7 @@ test.each<[string, Partial<Readings>, Partial<Planned>?]>([
   expect(found(...facts)).toEqual([expect.stringMatching(new RegExp(`^RestoreWouldFail: .*${words}`))]);
 });
 
-test.each<[string, Partial<Readings>, Partial<Planned>?]>([
+test.each<[string, Partial<Readings>, Partial<PrerequisiteContext>?]>([
   ['everything is correct', {}],
   ['there is no authentication', { login: absent }, { access: { tls: false, auth: 'none' } }],
   ['the secret specifies the default user', { login: answered({ username: 'default', password }) }],

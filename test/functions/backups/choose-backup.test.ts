@@ -1,17 +1,17 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { backupName, backupOf, filesOf } from '../../../functions/backups/catalog.ts';
+import { backupName, listBackupFiles, parseBackupName } from '../../../functions/backups/catalog.ts';
 import type { FoundBackup } from '../../../functions/backups/choose-backup.ts';
 import {
+  checkKeyCountDrop,
+  checkSizeDrop,
   chooseBackup,
-  doubtAbout,
-  doubtingLeftClusters,
-  needlessBackups,
-  newestBackup,
-  whyNoNewer,
-  whyTooSmall,
+  explainSkippedBackups,
+  findLatestGoodBackup,
+  listExpiredBackups,
+  markAbandonedClusterBackups,
 } from '../../../functions/backups/choose-backup.ts';
-import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
@@ -58,14 +58,14 @@ test('the latest good backup is restored, unless the request specifies another',
   expect(chooseBackup(all, 'friday')).toEqual({
     none: 'there is no backup friday in this Region; available backups: monday-1, monday-2, monday-3, monday-4',
   });
-  expect(whyNoNewer(all, tuesday)).toBe(
+  expect(explainSkippedBackups(all, tuesday)).toBe(
     'monday-4 is suspect: it has 1 keys (its data is from 2026-12-22 00:00:00 UTC); monday-3 is missing monday-3-0001.rdb',
   );
   expect(chooseBackup([], undefined)).toEqual({ none: 'there is no complete backup in this Region' });
 });
 
 const needless = (all: readonly FoundBackup[], { keep = 1, hours = 100 } = {}) =>
-  needlessBackups(all, { keep, every: '2h', now: new Date(hours * hourMs) });
+  listExpiredBackups(all, { keep, every: '2h', now: new Date(hours * hourMs) });
 
 test('an old backup is deleted only if a newer one is complete', () => {
   expect(needless([monday, tuesday, half, small])).toEqual([monday]);
@@ -79,7 +79,7 @@ test('files that a slow export has written so far are not deleted', () => {
   const unfinished = { name: 'slow', bucket: 'b', keys: [], at: 0, manifest: undefined, missing: [] };
   const found = [unfinished, { ...unfinished, name: 'quick', at: 1, manifest: {} as Manifest }];
   const needlessAfter = (hours: number) =>
-    needlessBackups(found, { keep: 1, every: '2h', now: new Date(hours * 3_600_000) });
+    listExpiredBackups(found, { keep: 1, every: '2h', now: new Date(hours * 3_600_000) });
   expect([needlessAfter(5), needlessAfter(24)]).toEqual([[], [unfinished]]);
 });
 
@@ -91,23 +91,23 @@ test('manual backups do not displace any backup that is younger than keep × eve
 test('backups are ordered by the time of their data, regardless of their names', () => {
   const misnamed = found('sunday-0');
   expect(chooseBackup([misnamed, monday], undefined)).toBe(monday);
-  expect(whyNoNewer([misnamed, monday], monday)).toBeUndefined();
+  expect(explainSkippedBackups([misnamed, monday], monday)).toBeUndefined();
   expect(needless([misnamed, monday])).toEqual([misnamed]);
 });
 
 test('a backup with less than half the keys of the previous one is suspect', () => {
-  expect(doubtAbout(49, manifest('monday'))).toBe('it has 49 keys, but monday had 100');
+  expect(checkKeyCountDrop(49, manifest('monday'))).toBe('it has 49 keys, but monday had 100');
   expect([
-    doubtAbout(50, manifest('monday')),
-    doubtAbout(0, undefined),
-    doubtAbout(undefined, manifest('monday')),
+    checkKeyCountDrop(50, manifest('monday')),
+    checkKeyCountDrop(0, undefined),
+    checkKeyCountDrop(undefined, manifest('monday')),
   ]).toEqual([undefined, undefined, undefined]);
 });
 
 test('a backup with less than a tenth of the bytes of the previous one is suspect', () => {
   const sized = (bytes: number) => manifest('monday', { shards: [{ key: 'a', bytes, etag: '"1"' }] });
-  expect(whyTooSmall(sized(9), sized(100))).toBe('it has 9 bytes, but monday had 100');
-  expect([whyTooSmall(sized(10), sized(100)), whyTooSmall(sized(0), undefined)]).toEqual([undefined, undefined]);
+  expect(checkSizeDrop(sized(9), sized(100))).toBe('it has 9 bytes, but monday had 100');
+  expect([checkSizeDrop(sized(10), sized(100)), checkSizeDrop(sized(0), undefined)]).toEqual([undefined, undefined]);
 });
 
 test('clients can be moved to a cluster while ElastiCache makes a snapshot of it, but not while it is created', () => {
@@ -135,16 +135,16 @@ test('a backup taken after clients have left the cluster is restored only by nam
     return { name, bucket: 'b', keys: [], at, missing: [], manifest: { ...aManifest, backup: name, region } };
   };
   const all = [of('us-east-1', 100), of('us-west-2', 80), of('us-east-1', 70), of('us-east-1', 60)];
-  const found = doubtingLeftClusters(all, { primaryRegion: 'us-west-2', promotedAt: ago(90 * hourMs) });
-  expect(newestBackup(found)?.name).toBe('us-west-2-80');
+  const found = markAbandonedClusterBackups(all, { primaryRegion: 'us-west-2', promotedAt: ago(90 * hourMs) });
+  expect(findLatestGoodBackup(found)?.name).toBe('us-west-2-80');
   expect(chooseBackup(found, 'us-east-1-60')).toHaveProperty(
     'manifest.doubt',
     expect.stringContaining('clients have used us-west-2'),
   );
-  expect(needlessBackups(found, { keep: 2, every: '1d', now: new Date(ago(0)) })).toEqual([]);
+  expect(listExpiredBackups(found, { keep: 2, every: '1d', now: new Date(ago(0)) })).toEqual([]);
   // Without a cutover time or a parameter, the cutover cannot be detected.
-  expect(doubtingLeftClusters(all, { primaryRegion: 'us-west-2' })).toEqual(all);
-  expect(doubtingLeftClusters(all, undefined)).toEqual(all);
+  expect(markAbandonedClusterBackups(all, { primaryRegion: 'us-west-2' })).toEqual(all);
+  expect(markAbandonedClusterBackups(all, undefined)).toEqual(all);
 });
 
 test('a file belongs to a backup only if its name begins with the name of the backup', () => {
@@ -158,15 +158,15 @@ test('a file belongs to a backup only if its name begins with the name of the ba
     'notes.txt',
   ];
   const listed = files.map((key) => ({ key }));
-  expect(filesOf(name, listed).map(({ key }) => key)).toEqual([`${name}-0001.rdb`, `${name}-0002.rdb`]);
-  expect(files.map((file) => backupOf('catalog', file))).toEqual([name, name, name, undefined, undefined]);
+  expect(listBackupFiles(name, listed).map(({ key }) => key)).toEqual([`${name}-0001.rdb`, `${name}-0002.rdb`]);
+  expect(files.map((file) => parseBackupName('catalog', file))).toEqual([name, name, name, undefined, undefined]);
 });
 
 test('a restored cluster with cluster mode gets its slot ranges and a parameter group that enables cluster mode', () => {
   const orderOf = (slots: readonly string[], more: Partial<Manifest> = {}) => {
     const shards = slots.map((each, index) => ({ key: `a-000${index + 1}.rdb`, bytes: 1, etag: '"1"', slots: each }));
     const backup = { bucket: 'copies', manifest: manifest('a', { cluster: true, shards, ...more }) };
-    return clusterOrder(backup, { cache, region: 'us-west-2' });
+    return buildCreateRequest(backup, { cache, region: 'us-west-2' });
   };
   const uneven = ['0-99', '100-16383'];
   expect(orderOf(uneven)).toMatchObject({ slots: uneven, parameterGroup: 'default.valkey8.cluster.on' });

@@ -1,13 +1,21 @@
 import { expect, test } from '@jest/globals';
-import { abroadOf, chooseRefuge, refugesOf } from '../../../functions/backups/advice/refuges.ts';
-import { clusterOf, idOfSpare, withKnownSpares } from '../../../functions/backups/clusters.ts';
-import { ownClusterOf } from '../../../functions/backups/parameter/own-cluster.ts';
-import { type Candidate, type Choice, chooseCluster } from '../../../functions/backups/restore/choose-cluster.ts';
-import { leftAt } from '../../../functions/backups/restore/compare-clusters.ts';
-import { doubtIfLeft } from '../../../functions/backups/take/doubt.ts';
-import { afterMove } from '../../../functions/backups/watch/held.ts';
-import { type Cluster, spareIn } from '../../../functions/contract/backup-clusters.ts';
-import { clusterNamedBy } from '../../../functions/state/named-cluster.ts';
+import {
+  chooseRestoreTarget,
+  listRecoveryClusters,
+  listRestoreTargets,
+} from '../../../functions/backups/advice/restore-targets.ts';
+import { getIdIfSpare, toCluster, withKnownSpares } from '../../../functions/backups/clusters.ts';
+import { findLocalCluster } from '../../../functions/backups/parameter/local-cluster.ts';
+import {
+  type Candidate,
+  type ClusterChoiceInput,
+  chooseCluster,
+} from '../../../functions/backups/restore/choose-cluster.ts';
+import { findDepartureTime } from '../../../functions/backups/restore/compare-clusters.ts';
+import { checkAbandonedSource } from '../../../functions/backups/take/suspect-backup.ts';
+import { applyCutover } from '../../../functions/backups/watch/cluster-record.ts';
+import { type Cluster, getSpareId } from '../../../functions/contract/backup-clusters.ts';
+import { getPublishedCluster } from '../../../functions/state/named-cluster.ts';
 import {
   abroad,
   aDoubt,
@@ -46,7 +54,7 @@ const existing = { request: { existing: true } };
 
 type Id = Omit<Candidate, 'id'>;
 
-test.each<[string, string, Id, Id, Partial<Choice>]>([
+test.each<[string, string, Id, Id, Partial<ClusterChoiceInput>]>([
   ['the first cluster has the clients', 'spare', named, free, {}],
   ['the spare has them', 'first', free, named, {}],
   ['both ids are taken', 'first', left, named, {}],
@@ -86,9 +94,9 @@ test.each<[string, string, Id, Id, Partial<Choice>]>([
 
 test('the host in a parameter distinguishes the spare from the first cluster', () => {
   const all = [atHome, spare, abroad];
-  expect(all.map((each) => clusterNamedBy(withSpare, to(each)))).toEqual(all);
-  expect(all.map((each) => idOfSpare(withSpare, each))).toEqual([undefined, spare.id, undefined]);
-  expect([clusterOf(withSpare, { region: home }), clusterOf(withSpare, spare)]).toEqual([atHome, spare]);
+  expect(all.map((each) => getPublishedCluster(withSpare, to(each)))).toEqual(all);
+  expect(all.map((each) => getIdIfSpare(withSpare, each))).toEqual([undefined, spare.id, undefined]);
+  expect([toCluster(withSpare, { region: home }), toCluster(withSpare, spare)]).toEqual([atHome, spare]);
 });
 
 test.each([
@@ -97,13 +105,13 @@ test.each([
   [spare.id, [spare], atHome],
   [spare.id, [], spare],
 ])('the usable spare is %s if the other Region reports %j and clients use %j', (id, reported, inUse) => {
-  expect(spareIn(withKnownSpares(withSpare, { reported, inUse }), home)).toBe(id);
+  expect(getSpareId(withKnownSpares(withSpare, { reported, inUse }), home)).toBe(id);
 });
 
 test('a cache stays in its Region only while that Region responds', () => {
-  expect(refugesOf(withSpare, { ...atHome, condition: 'dead' })).toEqual([spare]);
-  expect(refugesOf(withSpare, { ...atHome, condition: 'unseen' })).toEqual([abroad]);
-  expect(abroadOf(withSpare, abroad)).toEqual([atHome, spare]);
+  expect(listRestoreTargets(withSpare, { ...atHome, condition: 'dead' })).toEqual([spare]);
+  expect(listRestoreTargets(withSpare, { ...atHome, condition: 'unseen' })).toEqual([abroad]);
+  expect(listRecoveryClusters(withSpare, abroad)).toEqual([atHome, spare]);
 });
 
 test.each([
@@ -115,7 +123,7 @@ test.each([
     ...cluster,
     found: answered(status ? { status } : undefined),
   });
-  expect(chooseRefuge([seen(atHome, first), seen(spare, second)]).id).toBe(id);
+  expect(chooseRestoreTarget([seen(atHome, first), seen(spare, second)]).id).toBe(id);
 });
 
 const [present, absent] = [answered({ status: 'available' }), { ...denied, code: 'ReplicationGroupNotFoundFault' }];
@@ -134,7 +142,7 @@ test.each([
     { ...spare, member },
   ];
   const sources = { here: home, cache: withSpare, judged: parameters, noted: answered(noted && to(noted)), clusters };
-  const { id, isGuess } = ownClusterOf(sources as never);
+  const { id, isGuess } = findLocalCluster(sources as never);
   expect(isGuess ? 'a guess' : id).toBe(expected);
 });
 
@@ -144,8 +152,8 @@ test('clients left a cluster at the move that followed its last use', () => {
     parameter: to(abroad, 3, 1000),
     earlier: [to(spare, 2, 2000), to(atHome, 1, 3000)],
   };
-  expect([leftAt(spare, moves), leftAt(atHome, moves)]).toEqual([ago(1000), ago(2000)]);
-  expect(leftAt(atHome, { ...moves, earlier: [to(spare, 2, 2000)] })).toBe(ago(2000));
+  expect([findDepartureTime(spare, moves), findDepartureTime(atHome, moves)]).toEqual([ago(1000), ago(2000)]);
+  expect(findDepartureTime(atHome, { ...moves, earlier: [to(spare, 2, 2000)] })).toBe(ago(2000));
 });
 
 test.each([
@@ -156,12 +164,12 @@ test.each([
 ])(
   'after a move to the spare, a snapshot is suspect (%s) if it was taken from %j at %s',
   (isDoubted, source, takenAt) => {
-    const doubt = doubtIfLeft(source, { cache: withSpare, inUse: to(spare, 2, 1000), takenAt });
+    const doubt = checkAbandonedSource(source, { cache: withSpare, inUse: to(spare, 2, 1000), takenAt });
     expect(doubt !== undefined).toBe(isDoubted);
   },
 );
 
 test('alongside another cluster, a restore skips the backups taken before its cutover, in every release', () => {
-  const { restored } = afterMove({ shards: [] }, { restore: aRestoration(), now, movedAt: ago(1000) });
+  const { restored } = applyCutover({ shards: [] }, { restore: aRestoration(), now, movedAt: ago(1000) });
   expect(restored?.openedAt).toBe(ago(1000));
 });

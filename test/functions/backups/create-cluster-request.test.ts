@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { settingsFindings } from '../../../functions/backups/checks/findings.ts';
-import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import type { BackedUpCache, Restore } from '../../../functions/contract/backups.ts';
 import type { ClusterSettings } from '../../../functions/contract/manifest.ts';
 import { away, catalog, home, manifest } from './a-backup.ts';
@@ -11,7 +11,7 @@ const restored = (settings: ClusterSettings, { tls = true, auth = 'none', ...mor
   const restore = { [away]: { subnetGroup: 'caches', securityGroups: [], ...more } };
   const place = { cache: { ...catalog, access: { tls, auth }, restore }, region: away };
   const backup = { manifest: { ...manifest, settings }, bucket: 'copies' };
-  return { ...clusterOrder(backup, place), findings: settingsFindings(backup.manifest, place) };
+  return { ...buildCreateRequest(backup, place), findings: settingsFindings(backup.manifest, place) };
 };
 
 const optional = { tls: true, isTlsOptional: true };

@@ -1,19 +1,23 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { doubtingPassedOver, type FoundBackup, newestBackup } from '../../../functions/backups/choose-backup.ts';
-import { whyRisky } from '../../../functions/backups/restore/compare-clusters.ts';
-import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { askedFor, emptySince } from '../../../functions/backups/restore/empty.ts';
-import { judgeCluster } from '../../../functions/backups/restore/judge-restored.ts';
+import {
+  type FoundBackup,
+  findLatestGoodBackup,
+  markSkippedBackups,
+} from '../../../functions/backups/choose-backup.ts';
+import { describeCutoverRisk } from '../../../functions/backups/restore/compare-clusters.ts';
+import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { emptySince, getResumeOptions } from '../../../functions/backups/restore/empty.ts';
+import { evaluateRestoredCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { restoreSummary } from '../../../functions/backups/summary.ts';
-import { afterMove } from '../../../functions/backups/watch/held.ts';
+import { applyCutover } from '../../../functions/backups/watch/cluster-record.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { UsedRestores } from '../../../functions/contract/lineage.ts';
-import type { Restoration, RestoreState } from '../../../functions/contract/restore.ts';
+import type { OpenedRestore, RestoreState } from '../../../functions/contract/restore.ts';
 import { ago, aRestoration, aRun, away, counted, home, manifest, now, withSpare } from './a-backup.ts';
 
 const backupOf = (name: string, ageMs: number, more: Partial<FoundBackup> = {}): FoundBackup => ({
@@ -33,7 +37,7 @@ const planned = (more: Partial<RestoreFacts>, request: object = { empty: true })
     ...more,
   };
   const wanted = { cache: withSpare, region: away, empty: facts.request.empty };
-  return planRestore(facts, (backup) => clusterOrder(backup, wanted));
+  return planRestore(facts, (backup) => buildCreateRequest(backup, wanted));
 };
 const cluster = (status: string, backup = 'nothing') => ({ cluster: { status, backup } });
 
@@ -86,22 +90,22 @@ test.each([
   expect(planned(facts, { existing: true, accept: true }).isFirstUseOfEmpty).toBe(isUnused);
 });
 
-const emptyRun = (more: Partial<Restoration> = {}) => aRestoration({ empty: true, manifest: undefined, ...more });
+const emptyRun = (more: Partial<OpenedRestore> = {}) => aRestoration({ empty: true, manifest: undefined, ...more });
 
 test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true, isFirstUseOfEmpty: true })])(
   'once clients have an empty cache, only later backups are restored by default: %#',
   (restore) => {
-    const restores = UsedRestores.parse([afterMove({ shards: [] }, { restore, now }).restored]);
+    const restores = UsedRestores.parse([applyCutover({ shards: [] }, { restore, now }).restored]);
     const [old, later] = [backupOf('old', 60_000), backupOf('later', -60_000)];
-    const found = doubtingPassedOver([old, later], restores);
+    const found = markSkippedBackups([old, later], restores);
     expect(found[0]?.manifest?.doubt).toMatch(/^clients were moved to an empty cache on/);
-    expect([newestBackup(found.slice(0, 1)), newestBackup(found)?.name]).toEqual([undefined, 'later']);
+    expect([findLatestGoodBackup(found.slice(0, 1)), findLatestGoodBackup(found)?.name]).toEqual([undefined, 'later']);
   },
 );
 
 test('until an empty cache has a good backup, a request that does not specify one starts empty again', () => {
-  const restores = UsedRestores.parse([afterMove({ shards: [] }, { restore: emptyRun(), now }).restored]);
-  const found = doubtingPassedOver([backupOf('old', 60_000), backupOf('later', -60_000)], restores);
+  const restores = UsedRestores.parse([applyCutover({ shards: [] }, { restore: emptyRun(), now }).restored]);
+  const found = markSkippedBackups([backupOf('old', 60_000), backupOf('later', -60_000)], restores);
   const sinceOf = (request: object, backups = found.slice(0, 1)) =>
     emptySince({ cache: 'catalog', ...request }, backups);
   expect(sinceOf({})).toBe(ago(0));
@@ -119,16 +123,20 @@ test('until an empty cache has a good backup, a request that does not specify on
 
 test('returning to the old keys is reported as a risk', () => {
   const move = { from: counted(away, 5), to: counted(home, 300), backup: undefined, origin: undefined };
-  expect(whyRisky({ ...move, leftFor: 'nothing' })).toMatch(/left catalog-use1 for an empty cache/);
+  expect(describeCutoverRisk({ ...move, leftFor: 'nothing' })).toMatch(/left catalog-use1 for an empty cache/);
 });
 
 test('a run fails if its cluster is of the other kind', () => {
-  const judged = (run: Restoration, backup: string) => () =>
-    judgeCluster(run, { found: { status: 'available', backup }, real: undefined });
+  const judged = (run: OpenedRestore, backup: string) => () =>
+    evaluateRestoredCluster(run, { found: { status: 'available', backup }, real: undefined });
   expect(judged(emptyRun(), 'nothing')()).toBeUndefined();
   expect(judged(emptyRun(), 'good')).toThrow('was created from good, not without data');
   expect(judged(aRestoration(), 'nothing')).toThrow('was created without data, not from catalog-');
-  expect([{ backup: 'nothing' }, { backup: 'good' }, undefined].map(askedFor)).toEqual([{ empty: true }, {}, {}]);
+  expect([{ backup: 'nothing' }, { backup: 'good' }, undefined].map(getResumeOptions)).toEqual([
+    { empty: true },
+    {},
+    {},
+  ]);
 });
 
 const inUse = (condition: 'served' | 'dead', more = {}) => ({

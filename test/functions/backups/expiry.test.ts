@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { boundText, expiryWarning } from '../../../functions/backups/advice/expiry.ts';
-import { boundAt, contentsOf } from '../../../functions/backups/contents.ts';
+import { getRemainingKeysBound, sumShardContents } from '../../../functions/backups/contents.ts';
 import type { Contents } from '../../../functions/contract/backup-run.ts';
 import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 
@@ -33,7 +33,7 @@ test('no mix of TTLs leaves more keys than the bound, even if some shards do not
       }));
       const all = shards.flatMap(({ mix }) => mix);
       const left = countOf(all.filter(([, ttlMs = ageMs]) => ttlMs >= ageMs));
-      const bound = boundAt(contentsOf(reports), ageMs);
+      const bound = getRemainingKeysBound(sumShardContents(reports), ageMs);
       fc.pre(bound !== undefined);
       expect(bound.atMost).toBeGreaterThanOrEqual(left);
       expect(bound.atMost).toBeLessThanOrEqual(countOf(all));
@@ -55,7 +55,7 @@ test.each<[string, Contents, ageMs: number, atMost: number | undefined]>([
   ['a serverless cache reports only its keys', { keys: 7 }, dayMs, undefined],
   ['the keys were not counted', {}, dayMs, undefined],
 ])('the bound: %s', (_, contents, ageMs, atMost) => {
-  expect(boundAt(contents, ageMs)?.atMost).toBe(atMost);
+  expect(getRemainingKeysBound(contents, ageMs)?.atMost).toBe(atMost);
 });
 
 test('a percentage is rounded up, and is omitted if the bound includes every key', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { backupOf, filesOf } from '../../../functions/backups/catalog.ts';
-import { judgeExport } from '../../../functions/backups/take/exported-files.ts';
-import { manifestOf } from '../../../functions/backups/take/manifest-of.ts';
+import { listBackupFiles, parseBackupName } from '../../../functions/backups/catalog.ts';
+import { buildManifest } from '../../../functions/backups/take/build-manifest.ts';
+import { evaluateExport } from '../../../functions/backups/take/exported-files.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { ago, home, now, ofServerless } from './a-backup.ts';
 
@@ -11,16 +11,16 @@ const { hidesShards: _, ...shown } = { ...hidden, nodeType: 'cache.t4g.small', s
 const written = (minutes: number, ...ends: string[]) =>
   ends.map((end) => ({ key: `${backup}${end}`, bytes: 1, etag: '1', writtenAt: ago(minutes * minuteMs) }));
 const judged = (snapshot: object, listed: ReturnType<typeof written>) =>
-  judgeExport({ backup, bucket: 'own', snapshot: { ...shown, ...snapshot }, listed, now });
+  evaluateExport({ backup, bucket: 'own', snapshot: { ...shown, ...snapshot }, listed, now });
 
 test.each([`/${backup}-0001.rdb`, '-0001.rdb', '.rdb', '/part/one.rdb'])('a backup has the file <name>%s', (end) => {
   const key = `${backup}${end}`;
-  expect([filesOf(backup, [{ key }]), backupOf('catalog', key)]).toEqual([[{ key }], backup]);
+  expect([listBackupFiles(backup, [{ key }]), parseBackupName('catalog', key)]).toEqual([[{ key }], backup]);
 });
 
 test.each(['catalog-proof.json', 'catalog-eu-202612220000.json', 'other-202612220000.json', `${backup}1.rdb`])(
   '%s does not belong to any backup of catalog',
-  (key) => expect([filesOf(backup, [{ key }]), backupOf('catalog', key)]).toEqual([[], undefined]),
+  (key) => expect([listBackupFiles(backup, [{ key }]), parseBackupName('catalog', key)]).toEqual([[], undefined]),
 );
 
 test.each([
@@ -49,7 +49,7 @@ test.each([
 });
 
 const described = (more: object) =>
-  manifestOf({ cache: 'catalog', name: backup, openedAt: ago(0) } as never, {
+  buildManifest({ cache: 'catalog', name: backup, openedAt: ago(0) } as never, {
     region: home,
     source: { replicationGroupId: 'catalog-use1', cluster: true, port: 6379, replicas: 0, contents: { keys: 5 } },
     snapshot: { ...hidden, storedBytes: 7 },

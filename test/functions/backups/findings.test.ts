@@ -1,23 +1,23 @@
 import { expect, test } from '@jest/globals';
 import {
   describePass,
-  followFindings,
-  lastingOf,
-  pageable,
-  standingOf,
+  getPasswordFindings,
+  groupPersistentFindings,
+  listPageableFindings,
   testFindings,
-  triedOrEarlier,
+  toActiveAlerts,
+  trackFindings,
   withPages,
 } from '../../../functions/backups/checks/findings.ts';
-import { refugeFindings, refugeOf } from '../../../functions/backups/checks/refuge.ts';
-import { settingsHash } from '../../../functions/backups/io/notes.ts';
+import { getRecoveryRegion, recoveryRegionFindings } from '../../../functions/backups/checks/recovery-region.ts';
+import { settingsHash } from '../../../functions/backups/io/records.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
-import type { Standing } from '../../../functions/contract/journal.ts';
+import type { ActiveAlert } from '../../../functions/contract/journal.ts';
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
-import { review } from '../../../functions/problems/memory.ts';
-import { ended } from '../../../functions/shared/sentence.ts';
-import { dayMs, durationOf, hourMs, minuteMs } from '../../../functions/shared/time.ts';
+import { reviewAlerts } from '../../../functions/problems/memory.ts';
+import { withFullStop } from '../../../functions/shared/sentence.ts';
+import { dayMs, formatDuration, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import { ago, atHome, away, catalog, home, now } from './a-backup.ts';
 
 const pass = { execution: 'one', settings: 'a', rtoSeconds: 720, rpoSeconds: 60, isDataProven: true };
@@ -62,11 +62,15 @@ test('a passed test is reported with its age and duration', () => {
     describePass(passed(3).passed, now),
     describePass({ ...passed(0.5).passed, isDataProven: false }, now),
   ]).toEqual(['passed 3 days ago, in 12 min', 'passed 12 hours ago, in 12 min (data not proven: too few keys)']);
-  expect(durationOf(-500)).toBe('0 s');
+  expect(formatDuration(-500)).toBe('0 s');
 });
 
 test('a command is not followed by a full stop, because operators copy the line', () => {
-  expect(['It is so', 'It is so.', 'Run: aws s3 ls'].map(ended)).toEqual(['It is so.', 'It is so.', 'Run: aws s3 ls']);
+  expect(['It is so', 'It is so.', 'Run: aws s3 ls'].map(withFullStop)).toEqual([
+    'It is so.',
+    'It is so.',
+    'Run: aws s3 ls',
+  ]);
 });
 
 const fault = { reason: 'RestoreWouldFail', subject: 'login', detail: 'd', todo: 't' };
@@ -94,9 +98,9 @@ test.each([
     [],
   ],
 ])('%s', (_, before, found, pages) => {
-  const lasting = lastingOf(followFindings(before, { found, now }), now);
-  const standing = standingOf(before, { lasting, lastPassAt: ago(5 * minuteMs) });
-  const { due, over } = review(standing, { found: lasting, now });
+  const lasting = groupPersistentFindings(trackFindings(before, { found, now }), now);
+  const standing = toActiveAlerts(before, { lasting, lastPassAt: ago(5 * minuteMs) });
+  const { due, over } = reviewAlerts(standing, { found: lasting, now });
   expect([...due.map(({ findings }) => findings.length), ...over.map(() => 0)]).toEqual(pages);
 });
 
@@ -105,7 +109,7 @@ test('a finding is stored with the time of its page until its resolution is page
     { reason: fault.reason, lastSeenAt: ago(0), pagedAt: ago(0), ...parts },
   ]);
   const young = { ...other, since: ago(0) };
-  const stored = (findings: RestoreFinding[], standing: Standing[] = []) =>
+  const stored = (findings: RestoreFinding[], standing: ActiveAlert[] = []) =>
     withPages(findings, { old: [paged], standing, now });
   expect(stored([paged, young], present)).toEqual([{ ...paged, pagedAt: ago(0) }, young]);
   expect([stored([], absent), stored([])]).toEqual([[paged], []]);
@@ -117,10 +121,10 @@ test('in an outage, a dry run warns about a password that was wrong before, and 
     { ...about, reason: 'NotChecked' },
     { ...about, reason: 'RestoreWouldFail' },
   ] as const;
-  expect(triedOrEarlier([untried], [wrong])).toMatchObject([{ subject: 'password', reason: 'RestoreDiffers' }]);
-  expect(triedOrEarlier([untried], [untried])).toEqual([]);
-  expect(triedOrEarlier([wrong], [])).toEqual([wrong]);
-  expect(triedOrEarlier([], [wrong])).toEqual([]);
+  expect(getPasswordFindings([untried], [wrong])).toMatchObject([{ subject: 'password', reason: 'RestoreDiffers' }]);
+  expect(getPasswordFindings([untried], [untried])).toEqual([]);
+  expect(getPasswordFindings([wrong], [])).toEqual([wrong]);
+  expect(getPasswordFindings([], [wrong])).toEqual([]);
 });
 
 test('a password that cannot currently be tested does not trigger a first page', () => {
@@ -129,8 +133,8 @@ test('a password that cannot currently be tested does not trigger a first page',
     { ...wrong, pagedAt: ago(0) },
     { ...wrong, subject: 'kmsKey' },
   ];
-  expect(pageable([wrong, known, other], [{ ...wrong, reason: 'NotChecked' }])).toEqual([known, other]);
-  expect(pageable([wrong], [wrong])).toEqual([wrong]);
+  expect(listPageableFindings([wrong, known, other], [{ ...wrong, reason: 'NotChecked' }])).toEqual([known, other]);
+  expect(listPageableFindings([wrong], [wrong])).toEqual([wrong]);
 });
 
 test('a test in the home Region must specify that Region', () => {
@@ -139,14 +143,14 @@ test('a test in the home Region must specify that Region', () => {
 });
 
 test('the restore target is in the Region that clients are not using', () => {
-  expect([undefined, home, away].map((inUse) => refugeOf(catalog, inUse))).toEqual([away, away, home]);
+  expect([undefined, home, away].map((inUse) => getRecoveryRegion(catalog, inUse))).toEqual([away, away, home]);
   // The configuration rejects a cache with one Region.
-  expect(refugeOf({ ...catalog, replicationGroups: { [home]: 'one' } })).toBe(home);
+  expect(getRecoveryRegion({ ...catalog, replicationGroups: { [home]: 'one' } })).toBe(home);
 });
 
 test('a cluster that is being restored does not block a restore', () => {
   const found = (status: string) =>
-    refugeFindings({
+    recoveryRegionFindings({
       deployment: unnamedDeployment,
       name: 'catalog',
       cache: catalog,

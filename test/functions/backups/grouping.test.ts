@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { incidentFor, isOver } from '../../../functions/backups/grouping/incidents.ts';
-import { regionBackPage, regionDownPage, regionOverPage } from '../../../functions/backups/grouping/pages.ts';
-import { incidentsOf } from '../../../functions/paging/incidents.ts';
+import { findGroupedIncident, isIncidentResolved } from '../../../functions/backups/grouping/incidents.ts';
+import { regionBackPage, regionDownPage, regionResolvedPage } from '../../../functions/backups/grouping/pages.ts';
+import { getPageIncidents } from '../../../functions/paging/incidents.ts';
 import { messageOf } from '../../support/printed.ts';
 import { ago, answered, away, catalog, counted, home, manifest, now } from './a-backup.ts';
 
@@ -25,7 +25,7 @@ test.each([
   ['a cache that is not listed opens another', [due('a'), due('c')], [incident], another({ a: first, c: first })],
   ['a second outage opens another', [waiting('a'), due('b', later)], [incident], another({ a: first, b: later })],
 ])('%s', (_, caches, open, expected) => {
-  expect(incidentFor(caches, { open, now })).toEqual(expected);
+  expect(findGroupedIncident(caches, { open, now })).toEqual(expected);
 });
 
 test.each([
@@ -35,7 +35,7 @@ test.each([
   [false, 'is unreachable, and the journal has recorded that again', later, ['b']],
 ])('an incident is resolved: %s, if its last cache %s', (expected, _, downSince, unreachable) => {
   const recorded = new Map([['b', { since: first, downSince, told: [], revision: 1 }]]);
-  expect(isOver(incident, { recorded, unreachable })).toBe(expected);
+  expect(isIncidentResolved(incident, { recorded, unreachable })).toBe(expected);
 });
 
 const pair = { here: away, there: home, deployment: undefined };
@@ -43,8 +43,10 @@ const withoutBackup = { incident, now, caches: [{ name: 'a', step: 'Restore', ba
 
 test('the final page resolves the incident of its own deployment', () => {
   const staging = { ...pair, deployment: 'staging' };
-  const [ours, theirs] = [pair, staging].map((each) => incidentsOf(regionDownPage(each, withoutBackup)).opens?.key);
-  expect(incidentsOf(regionOverPage(pair, incident)).resolves).toEqual([ours]);
+  const [ours, theirs] = [pair, staging].map(
+    (each) => getPageIncidents(regionDownPage(each, withoutBackup)).opens?.key,
+  );
+  expect(getPageIncidents(regionResolvedPage(pair, incident)).resolves).toEqual([ours]);
   expect(theirs).not.toBe(ours);
 });
 

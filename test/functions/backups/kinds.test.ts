@@ -1,34 +1,39 @@
 import { expect, test } from '@jest/globals';
 import { isWorthResuming } from '../../../functions/backups/advice/next-step.ts';
 import { checkPrerequisites } from '../../../functions/backups/checks/check-prerequisites.ts';
-import { unproven } from '../../../functions/backups/checks/proof.ts';
-import { howToAllowTest, refugeFindings } from '../../../functions/backups/checks/refuge.ts';
-import { contentsOf } from '../../../functions/backups/contents.ts';
-import { awaitDeletion, deletionWithSnapshot } from '../../../functions/backups/deletion.ts';
-import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { judgeShards } from '../../../functions/backups/restore/judge-restored.ts';
+import { unprovenFinding } from '../../../functions/backups/checks/proof.ts';
+import { describeTestBlocker, recoveryRegionFindings } from '../../../functions/backups/checks/recovery-region.ts';
+import { sumShardContents } from '../../../functions/backups/contents.ts';
+import { awaitDeletion, buildDeleteWithSnapshot } from '../../../functions/backups/deletion.ts';
+import { pointsToPredecessor } from '../../../functions/backups/restore/client-location.ts';
+import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { evaluateRestoredShards } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import { closedPortNote, costOfTest, exportNote, withState } from '../../../functions/backups/restore/test-notes.ts';
+import {
+  closedPortNote,
+  describeTestCost,
+  exportNote,
+  withState,
+} from '../../../functions/backups/restore/test-notes.ts';
 import { limitsText } from '../../../functions/backups/restore/warnings.ts';
-import { namesPredecessor } from '../../../functions/backups/restore/where-clients-are.ts';
-import { judgeBackup } from '../../../functions/backups/take/doubt.ts';
-import { afterCheck } from '../../../functions/backups/watch/held.ts';
-import { guidanceFor } from '../../../functions/backups/watch/outage-advice.ts';
+import { evaluateBackup } from '../../../functions/backups/take/suspect-backup.ts';
+import { applyContentsCheck } from '../../../functions/backups/watch/cluster-record.ts';
+import { getStepGuidance } from '../../../functions/backups/watch/outage-advice.ts';
 import { awsText, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment as deployment } from '../../../functions/contract/deployment.ts';
 import { BackupNotLoaded } from '../../../functions/contract/errors.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { emptiedPage } from '../../../functions/paging/pages/outage.ts';
-import { groupIdOf } from '../../../functions/shared/host.ts';
+import { clusterIdFromHost } from '../../../functions/shared/host.ts';
 import { composed, printed } from '../../support/printed.ts';
 import * as a from './a-backup.ts';
 
 const { answered, aRestoration, atHome, away, home, manifest, now, ofServerless, serverless } = a;
 const stored = (its = ofServerless) => ({ name: its.backup, bucket: 'b', keys: [], at: 1, manifest: its, missing: [] });
 const orderOf = (its = ofServerless, cache = serverless) =>
-  clusterOrder(stored(its), { cache, region: away }) ?? (undefined as never);
+  buildCreateRequest(stored(its), { cache, region: away }) ?? (undefined as never);
 const files = (count: number) => Array.from({ length: count }, (_, n) => ({ key: `f${n}`, bytes: 1, etag: '1' }));
 
 test.each([
@@ -37,7 +42,7 @@ test.each([
   ['old-node.x1y2z3.0001.use1.cache.amazonaws.com', 'old-node'],
   ['master.my-serverless.x1y2z3.use1.cache.amazonaws.com', 'my-serverless'],
   ['master.serverless.x1y2z3.use1.cache.amazonaws.com', 'serverless'],
-])('%s is a host of %s', (host, id) => expect(groupIdOf(host)).toBe(id));
+])('%s is a host of %s', (host, id) => expect(clusterIdFromHost(host)).toBe(id));
 
 test.each([
   [
@@ -52,7 +57,7 @@ test.each([
   ],
 ] as const)('a cache of kind %s has its own deletion commands', (kind, deletion, waiting) => {
   const { how, command } = awaitDeletion({ ...atHome, kind });
-  expect(awsText(deletionWithSnapshot({ ...atHome, kind }, now))).toMatch(deletion);
+  expect(awsText(buildDeleteWithSnapshot({ ...atHome, kind }, now))).toMatch(deletion);
   expect(`${how} ${awsText(command)}`).toMatch(waiting);
 });
 
@@ -79,7 +84,7 @@ test.each([
     { ...ofServerless, settings: { limits: { minGb: 5, minEcpu: 1e5 } } },
     serverless,
   ],
-])('a test is billed %s', (words, its, cache) => expect(costOfTest(orderOf(its, cache), its)).toContain(words));
+])('a test is billed %s', (words, its, cache) => expect(describeTestCost(orderOf(its, cache), its)).toContain(words));
 
 const reading = (keys: number, more: object = {}) => ({
   shard: 'a',
@@ -115,19 +120,19 @@ test.each([
   [900, 1, { keys: undefined }, false],
 ])('%i of 1000 keys in %i files, with %j, prove a cache: %s', (keys, count, more, isDataProven) => {
   const run = aRestoration({ test: true, manifest: { ...ofServerless, shards: files(count), ...more } });
-  const { measured } = judgeShards(run, { shards: answered([reading(keys)]), needsProof: true, now });
+  const { measured } = evaluateRestoredShards(run, { shards: answered([reading(keys)]), needsProof: true, now });
   expect(measured?.isDataProven).toBe(isDataProven);
 });
 
 test('a restore whose keys may all have expired does not fail, and its page starts with the missing keys', () => {
   const restore = aRestoration({ kind: 'serverless', manifest: ofServerless, notes: ['Other.'] });
-  const cluster = judgeShards(restore, { shards: answered([reading(0)]), needsProof: true, now });
+  const cluster = evaluateRestoredShards(restore, { shards: answered([reading(0)]), needsProof: true, now });
   expect(cluster.isOver).toBe(true);
   expect(restoreReport({ restore, cluster }, a.ago(0)).notes[0]).toMatch(/has 0 of the backup's 1000 keys/);
 });
 
 const judging = (hasHeartbeat: boolean | undefined, shard: ShardReading) => () =>
-  judgeShards(aRestoration({ kind: 'serverless', manifest: { ...ofServerless, hasHeartbeat } }), {
+  evaluateRestoredShards(aRestoration({ kind: 'serverless', manifest: { ...ofServerless, hasHeartbeat } }), {
     shards: answered([shard]),
     isUnused: true,
     needsProof: true,
@@ -206,12 +211,13 @@ test('the plan of an unproven cache says so, and warns of limits that have chang
 
 const refuge = (cluster: object | undefined, more: object) => {
   const place = { deployment, name: 'catalog', cache: serverless, region: home, inUse: a.spare, now };
-  return refugeFindings({ ...place, clusters: [{ id: atHome.id, cluster: cluster as never }], ...more })[0]?.todo;
+  return recoveryRegionFindings({ ...place, clusters: [{ id: atHome.id, cluster: cluster as never }], ...more })[0]
+    ?.todo;
 };
 
 test('the checks advise a test instead of deleting an unproven cache', () => {
   expect(refuge(original, { isUnproven: true })).toContain(
-    `Keep it for now, because ${unproven(deployment, 'catalog').detail}. ${unproven(deployment, 'catalog').todo}`,
+    `Keep it for now, because ${unprovenFinding(deployment, 'catalog').detail}. ${unprovenFinding(deployment, 'catalog').todo}`,
   );
   expect(refuge(original, {})).toContain('delete-serverless-cache');
 });
@@ -222,10 +228,10 @@ test('a cluster without clients is reported if it blocks a test, even though the
     { id: 'free', cluster: undefined },
   ];
   const place = { deployment, name: 'catalog', cache: serverless, region: away, clusters, isUnproven: true, now };
-  expect(howToAllowTest({ ...place, inUse: atHome })).toMatch(
+  expect(describeTestBlocker({ ...place, inUse: atHome })).toMatch(
     /^A test cannot run while catalog-usw2.*delete-serverless/,
   );
-  expect(howToAllowTest({ ...place, inUse: a.abroad })).toBeUndefined();
+  expect(describeTestBlocker({ ...place, inUse: a.abroad })).toBeUndefined();
 });
 
 test('the long id of a standalone node is found once the node is gone', () => {
@@ -236,7 +242,8 @@ test('the long id of a standalone node is found once the node is gone', () => {
 test('the page for an outage offers a dry run instead of deleting a serverless cache that no restore made', () => {
   const seen = { name: 'catalog', cache: serverless, here: home, published: home, refuge: home, id: atHome.id, now };
   const beside = { ...seen, inUse: a.spare, held: a.counted(home, 500), availability: {} };
-  const adviceOn = (unused: object) => JSON.stringify(guidanceFor('CompareClusters', { ...beside, unused } as never));
+  const adviceOn = (unused: object) =>
+    JSON.stringify(getStepGuidance('CompareClusters', { ...beside, unused } as never));
   expect(adviceOn(original)).not.toMatch(/delet/i);
   expect(adviceOn({ ...original, backup: 'older' })).toContain('delete-serverless-cache');
 });
@@ -254,7 +261,7 @@ test.each([
     refuge: away,
     availability: { refusal: 'OOM' },
   };
-  const { todo = '', facts } = guidanceFor('EndRefusal', seen as never);
+  const { todo = '', facts } = getStepGuidance('EndRefusal', seen as never);
   const text = [todo, ...facts].map((each) => print(deployment, each)).join();
   expect([fitting.test(text), other.test(text)]).toEqual([true, false]);
 });
@@ -306,7 +313,7 @@ test.each([
 });
 
 test('keys are counted even if it is unknown which of them expire', () => {
-  expect(contentsOf([{ keys: 3 }, { keys: 4, expiring: 1 }])).toEqual({ keys: 7 });
+  expect(sumShardContents([{ keys: 3 }, { keys: 4, expiring: 1 }])).toEqual({ keys: 7 });
 });
 
 test.each([
@@ -321,12 +328,12 @@ test.each([
     losses: [],
     takenAt: made.dataFrom,
   };
-  expect('doubt' in judgeBackup(made, history)).toBe(isDoubted);
+  expect('doubt' in evaluateBackup(made, history)).toBe(isDoubted);
 });
 
 const lostBetween = (before: object, after: object, cache = serverless) => {
-  const { held } = afterCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
-  return afterCheck(held, { read: [reading(0, after)], cache, now }).lost;
+  const { held } = applyContentsCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
+  return applyContentsCheck(held, { read: [reading(0, after)], cache, now }).lost;
 };
 
 test('a serverless cache that loses its keys is paged quietly, without a cause', () => {
@@ -343,8 +350,8 @@ test('losing a few keys, or an intentional flush, is not a loss for a serverless
 
 test('a recreated serverless cache counts as emptied, even if it is flushed intentionally', () => {
   const cache = { ...serverless, flushedOnPurpose: true };
-  const { held } = afterCheck({ shards: [] }, { read: [reading(900)], cache, now, createdAt: a.ago(1e9) });
-  expect(afterCheck(held, { read: [reading(3)], cache, now, createdAt: a.ago(0) }).lost).toMatchObject({
+  const { held } = applyContentsCheck({ shards: [] }, { read: [reading(900)], cache, now, createdAt: a.ago(1e9) });
+  expect(applyContentsCheck(held, { read: [reading(3)], cache, now, createdAt: a.ago(0) }).lost).toMatchObject({
     isFlush: false,
   });
 });
@@ -355,7 +362,7 @@ test.each([
   ['unknown', 'catalog-use1.x1y2z3.0001.use1.cache.amazonaws.com', false],
 ] as const)('a run that found its id %s replaces the host %s: %s', (condition, primary, isReplaced) => {
   const run = { region: home, replicationGroupId: atHome.id, inUse: { ...atHome, condition, detail: 'd' } };
-  expect(namesPredecessor(run, { ...a.aDoubt, parameter: { ...a.aDoubt.parameter, primary } })).toBe(isReplaced);
+  expect(pointsToPredecessor(run, { ...a.aDoubt, parameter: { ...a.aDoubt.parameter, primary } })).toBe(isReplaced);
 });
 
 test.each(['ClusterRefused', 'RestoreFailed'])(
@@ -382,7 +389,7 @@ test.each([
     id: a.spare.id,
     unused,
   };
-  expect(guidanceFor('ClearRefuge', { ...seen, availability: {} } as never).commands).toHaveLength(count);
+  expect(getStepGuidance('ClearRefuge', { ...seen, availability: {} } as never).commands).toHaveLength(count);
 });
 
 test.each([

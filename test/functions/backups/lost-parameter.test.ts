@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import {
+  findCutoverEvidence,
   isLost,
   isObsolete,
   replacedByEdit,
-  whyClientsMayHaveLeft,
 } from '../../../functions/backups/parameter/lost-parameter.ts';
 import { cacheUnpublishedPage } from '../../../functions/backups/watch/cache-pages.ts';
 import { aDoubt, answered, away, catalog, denied, home } from './a-backup.ts';
@@ -41,7 +41,7 @@ test.each([
 });
 
 const doubtWith = (traces: object) =>
-  whyClientsMayHaveLeft({ there: away, noted: answered(undefined), address: answered(undefined), ...traces } as never);
+  findCutoverEvidence({ there: away, noted: answered(undefined), address: answered(undefined), ...traces } as never);
 const moved = { recordEpoch: naming(away).epoch, address: answered('host:6379') };
 
 test.each([

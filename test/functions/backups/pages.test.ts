@@ -1,19 +1,19 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { findingsOverPage, findingsPage } from '../../../functions/backups/checks/findings-pages.ts';
+import { findingsPage, findingsResolvedPage } from '../../../functions/backups/checks/findings-pages.ts';
 import { restorePage, restoringPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { backupPage } from '../../../functions/backups/take/backup-page.ts';
 import {
-  cacheFollowsPage,
+  cacheMovedPage,
   cacheReplacedPage,
   cacheUnconfirmedPage,
-  recordFollowsPage,
+  dnsRecordUpdatedPage,
   unreportedMovePage,
 } from '../../../functions/backups/watch/cache-pages.ts';
 import { cacheDownPage, cacheUpPage } from '../../../functions/backups/watch/outage-pages.ts';
-import type { InUse, Restoration, RestoreState } from '../../../functions/contract/restore.ts';
-import { troublesOf } from '../../../functions/paging/incidents.ts';
+import type { ClusterInUse, OpenedRestore, RestoreState } from '../../../functions/contract/restore.ts';
+import { getPageAlerts } from '../../../functions/paging/incidents.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { bare, messageOf } from '../../support/printed.ts';
 import {
@@ -39,7 +39,7 @@ const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]:
 
 const configOf = (cache: typeof catalog) => ({ ...bare, backups: { catalog: cache } });
 
-const ending = (restore: Partial<Restoration>, state: Omit<RestoreState, 'restore'> = {}, cache = catalog): Page => {
+const ending = (restore: Partial<OpenedRestore>, state: Omit<RestoreState, 'restore'> = {}, cache = catalog): Page => {
   const report = restoreReport({ restore: aRestoration(restore), ...state }, now.toISOString());
   return restorePage(report, {
     execution: 'arn:one',
@@ -62,13 +62,13 @@ const seen = {
   cache: catalog,
   here: away,
   inUse: atHome,
-  availability: { state: 'unserved' as const, detail: 'd', isRegionSilent: false, isLoginRefused: false },
+  availability: { state: 'unserved' as const, detail: 'd', isRegionUnresponsive: false, isAuthRejected: false },
   outage: undefined,
   now,
 };
 const backedUp = (more: object) => ({ ...seen, backup: answered({ ...manifest, ...more }) });
 const answering = (more: object) => ({ ...seen, availability: { ...seen.availability, ...more } });
-const inUse = (condition: InUse['condition'], refusal?: string) => ({
+const inUse = (condition: ClusterInUse['condition'], refusal?: string) => ({
   inUse: { region: home, condition, detail: 'd', refusal },
 });
 const rollback = { ...dryRun, backup: 'b', isInPlace: true, obstacles: ['in use'], servedBy: away };
@@ -87,9 +87,9 @@ const stays = (isDown: boolean) => ({
 });
 const doubted = { ...seen, doubted: aDoubt, believed: atHome, availability: { state: 'served' as const } };
 const onSpare = { region: home, replicationGroupId: spare.id };
-const beside = (condition: InUse['condition']) => ({ ...onSpare, inUse: { ...atHome, condition, detail: 'd' } });
+const beside = (condition: ClusterInUse['condition']) => ({ ...onSpare, inUse: { ...atHome, condition, detail: 'd' } });
 const unpeered = { ...withSpare, restore: both.restore };
-const dead = { ...seen, here: home, cache: withSpare, refuge: spare, isFreeAbroad: true };
+const dead = { ...seen, here: home, cache: withSpare, refuge: spare, hasFreeIdInOtherRegion: true };
 const warning = { reason: 'RestoreDiffers', subject: 'dns', detail: 'd', todo: 't' };
 const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], closedAt: ago(0) };
 
@@ -118,7 +118,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'ALARM|||^(?!.*the cache in us-east-1 (still )?.*respond)',
     cacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
   ],
-  ['ALARM|||^(?!.*us-west-2)', cacheDownPage({ ...dead, isFreeAbroad: false })],
+  ['ALARM|||^(?!.*us-west-2)', cacheDownPage({ ...dead, hasFreeIdInOtherRegion: false })],
   [
     'ALARM||or delete catalog-use1-b|--cluster-id catalog-use1-b.*--region us-west-2.*--replication-group-id catalog-use1-b',
     cacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
@@ -176,10 +176,10 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheUnconfirmedPage({ ...doubted, availability: { state: 'unknown' } }),
   ],
   ['RESTORED|||only if they have a network path to it', ending({}, published(), unpeered), unpeered],
-  ['OK|||^(?!.*is lost)', cacheFollowsPage({ ...left(90, 100), cache: withSpare })],
+  ['OK|||^(?!.*is lost)', cacheMovedPage({ ...left(90, 100), cache: withSpare })],
   [
     'OK.*DNS record updated||Restart.*old.host|It previously pointed to old.host',
-    recordFollowsPage({ ...seen, record: 'a.name', from: 'old.host', endpoint: 'new.host' }),
+    dnsRecordUpdatedPage({ ...seen, record: 'a.name', from: 'old.host', endpoint: 'new.host' }),
   ],
   [
     'RESTORED|accepts writes: a test write to catalog-usw2 in us-west-2 succeeded|Restart|holds 10 keys',
@@ -314,23 +314,26 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   ["ALARM||Repair|'us-east-1': . subnetGroup", cacheDownPage({ ...seen, inUse: abroad })],
   ['ALARM||restore the cache in us-east-1|--region us-east-1', cacheDownPage({ ...seen, cache: both, inUse: abroad })],
-  ['ALARM||Repair.*us-west-2 could not be read|gdf status catalog', cacheDownPage({ ...seen, isRefugeSilent: true })],
+  [
+    'ALARM||Repair.*us-west-2 could not be read|gdf status catalog',
+    cacheDownPage({ ...seen, isTargetUnreachable: true }),
+  ],
   [
     'ALARM||first check what catalog-usw2 contains|^(?!.*delete).*To see how many keys',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away) }),
   ],
   [
     'OK||Still open: NoBackup|',
-    findingsOverPage({ datastore: 'catalog', region: away }, ['TestClusterLeft'], ['NoBackup']),
+    findingsResolvedPage({ datastore: 'catalog', region: away }, ['TestClusterLeft'], ['NoBackup']),
   ],
   [
     'ALARM||Repair the cluster|if an empty cache is better than none',
     cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 1) }),
   ],
-  ['OK||No action is needed|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
-  ['OK|Unknown whether.*responding again|fix the credentials|', cacheUpPage(answering({ isLoginRefused: true }))],
+  ['OK||No action is needed|', findingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
+  ['OK|Unknown whether.*responding again|fix the credentials|', cacheUpPage(answering({ isAuthRejected: true }))],
   ['OK|accepts writes|No action is needed|points to us-east-1.*DATA LOST', cacheUpPage(seen)],
-  ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasDoubt: true })],
+  ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasUnconfirmed: true })],
   ['OK|catalog.internal cannot reach|to new.host|', cacheUpPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
@@ -362,19 +365,19 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
     'OK|Existing connections|Decide|use1 in us-east-1 currently holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
-    cacheFollowsPage(left(90, 100)),
+    cacheMovedPage(left(90, 100)),
   ],
-  ['OK|||move clients back.*the run stops if(?!.*--accept)', cacheFollowsPage(left(90, 100))],
+  ['OK|||move clients back.*the run stops if(?!.*--accept)', cacheMovedPage(left(90, 100))],
   ['Unconfirmed|||move all clients.*the run stops if(?!.*--accept)', cacheUnconfirmedPage(doubted)],
-  ['OK|||no backup can be restored', cacheFollowsPage({ ...left(90, 100), cache: both })],
+  ['OK|||no backup can be restored', cacheMovedPage({ ...left(90, 100), cache: both })],
   [
     'OK||only if its keys are no longer needed: it holds far more|^(?!.*--existing).*created without data',
-    cacheFollowsPage({ ...left(100, 1), isEmptied: true }),
+    cacheMovedPage({ ...left(100, 1), isEmptied: true }),
   ],
-  ['OK||Do not delete catalog-use1 yet|currently holds 1 key\\.', cacheFollowsPage(left(100, 1))],
+  ['OK||Do not delete catalog-use1 yet|currently holds 1 key\\.', cacheMovedPage(left(100, 1))],
   [
     'OK.*DNS record updated|a.name will pick up the new endpoint|point them back to a.name|now points to new.host',
-    recordFollowsPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
+    dnsRecordUpdatedPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
   ],
   ['Unconfirmed|is wrong|Move all|parameter in us-west-2 succeeded.*catalog-use1', cacheUnconfirmedPage(doubted)],
   [
@@ -416,8 +419,8 @@ test.each<[string, Page, cache?: typeof catalog]>([
 
 test('no page offers to move clients back to a cluster that has lost its keys, or does not respond', () => {
   const silent = { ...counted(home, 0), count: { outcome: 'unknown', detail: 'no answer' } } as const;
-  expect(cacheFollowsPage({ ...left(100, 100), left: silent }).requests).toEqual([]);
-  expect(cacheFollowsPage(left(1, 100)).requests).toEqual([]);
+  expect(cacheMovedPage({ ...left(100, 100), left: silent }).requests).toEqual([]);
+  expect(cacheMovedPage(left(1, 100)).requests).toEqual([]);
 });
 
 const withoutDns = ending({}, published('DNS'));
@@ -428,7 +431,7 @@ test.each<[string, string | undefined, Page]>([
   [
     'leaves DNS clients behind',
     'DIFFERENCE/RecordNotChanged',
-    { ...withoutDns, ...troublesOf(withoutDns, { topic: 'over', before: undefined, isNoted: true }) },
+    { ...withoutDns, ...getPageAlerts(withoutDns, { topic: 'over', before: undefined, isRecorded: true }) },
   ],
   ['is held while the cache is serving clients', undefined, ending({}, stays(false))],
   ['is a dry run', undefined, ending({ ...dryRun, obstacles: ['o'] })],
@@ -440,7 +443,7 @@ test.each<[string, string | undefined, Page]>([
 });
 
 test('a Region that recovers after a cutover opens an incident only if its applications may be stranded', () => {
-  const wakes = (more: object) => cacheFollowsPage({ ...left(90, 100), ...more }).wakes === true;
+  const wakes = (more: object) => cacheMovedPage({ ...left(90, 100), ...more }).wakes === true;
   expect(
     [{ missedAt: ago(600_000), cache: withSpare }, { cache: withSpare }, { missedAt: ago(600_000) }].map(wakes),
   ).toEqual([true, false, false]);
@@ -448,12 +451,12 @@ test('a Region that recovers after a cutover opens an incident only if its appli
 
 test('an open incident for one recovery does not suppress the incident for the next', () => {
   const keyOf = (missedAt: string) =>
-    messageOf(cacheFollowsPage({ ...left(90, 100), cache: withSpare, missedAt })).pager.opens?.key;
+    messageOf(cacheMovedPage({ ...left(90, 100), cache: withSpare, missedAt })).pager.opens?.key;
   expect(keyOf(ago(1000))).not.toBe(keyOf(ago(2000)));
 });
 
 test('a cutover resolves every incident of the outage, including one that was opened on escalation', () => {
-  expect(cacheFollowsPage(left(1, 1)).ends).toEqual(['ALARM', 'ALARM/again']);
+  expect(cacheMovedPage(left(1, 1)).ends).toEqual(['ALARM', 'ALARM/again']);
 });
 
 test('the outage page and the dry run both warn if a restore may not help any listed service', () => {
@@ -463,10 +466,10 @@ test('the outage page and the dry run both warn if a restore may not help any li
       network: { [home]: { reachesOthers: true }, [away]: { reachesOthers: true } },
       ecsServices: Object.fromEntries(regions.map((region) => [region, [{ cluster: 'production', service: 'web' }]])),
     }) as typeof catalog;
-  const warned = (cache: typeof catalog, isRegionSilent: boolean) =>
+  const warned = (cache: typeof catalog, isRegionUnresponsive: boolean) =>
     [
-      cacheDownPage({ ...answering({ isRegionSilent }), cache }),
-      ending({ ...dryRun, ...inUse(isRegionSilent ? 'unseen' : 'dead') }, {}, cache),
+      cacheDownPage({ ...answering({ isRegionUnresponsive }), cache }),
+      ending({ ...dryRun, ...inUse(isRegionUnresponsive ? 'unseen' : 'dead') }, {}, cache),
     ].map((page) =>
       messageOf(page, configOf(cache)).body.includes('Moving to us-west-2 may not help any listed ECS service'),
     );

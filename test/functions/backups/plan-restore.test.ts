@@ -1,11 +1,16 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { cacheOf, cachesIn, clusterIn, clusterOfRun } from '../../../functions/backups/catalog.ts';
-import { doubtingPassedOver } from '../../../functions/backups/choose-backup.ts';
-import { clusterOrder, lostSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
+import {
+  getBackedUpCache,
+  getConfiguredClusterId,
+  getRunClusterId,
+  listRegionCaches,
+} from '../../../functions/backups/catalog.ts';
+import { markSkippedBackups } from '../../../functions/backups/choose-backup.ts';
+import { buildCreateRequest, lostSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
-import { restoredBy } from '../../../functions/backups/watch/held.ts';
+import { toRestoredRecord } from '../../../functions/backups/watch/cluster-record.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
@@ -42,7 +47,7 @@ const twoIds = (own: object, other: object = {}) => ({
 
 const planned = (more: Partial<RestoreFacts>) => {
   const facts = { ...usual, ...more };
-  return planRestore(facts, (backup) => clusterOrder(backup, { cache: catalog, region: facts.region }));
+  return planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: facts.region }));
 };
 
 test.each<[string, Partial<RestoreFacts>]>([
@@ -167,7 +172,7 @@ test.each([
   (tls, restore, nodeType, lost) => {
     const backup = backupOf({ settings: { ...kept, ...regional } });
     const cache = { ...catalog, access: { tls }, restore: { [away]: { ...catalog.restore[away], ...restore } } };
-    const order = clusterOrder(backup, { cache: cache as BackedUpCache, region: away, nodeType });
+    const order = buildCreateRequest(backup, { cache: cache as BackedUpCache, region: away, nodeType });
     expect(order).not.toHaveProperty('testSchedule');
     expect(order?.kept).toEqual({ ...kept, ...(lost.includes('durability') && { durability: undefined }) });
     expect(order && lostSettings(backup.manifest, order)).toEqual(lost.map((words) => expect.stringContaining(words)));
@@ -183,7 +188,10 @@ test.each([
   (version, region, engineVersion, family, partition) => {
     const cache = { ...catalog, replicationGroups: { [region]: 'id' }, restore: { [region]: catalog.restore[away] } };
     expect(
-      clusterOrder(backupOf({ engineVersion: version, cluster: true }), { cache: cache as BackedUpCache, region }),
+      buildCreateRequest(backupOf({ engineVersion: version, cluster: true }), {
+        cache: cache as BackedUpCache,
+        region,
+      }),
     ).toMatchObject({
       engineVersion,
       parameterGroup: `default.${family}.cluster.on`,
@@ -194,13 +202,13 @@ test.each([
 );
 
 test('the error for an unconfigured cache or Region lists the configured ones', () => {
-  expect(() => cacheOf(config, 'constructor')).toThrow('configured: catalog');
-  expect(() => cacheOf({ ...config, backups: undefined }, 'catalog')).toThrow('configured: none');
-  expect(() => clusterIn(catalog, 'eu-west-1')).toThrow('only in us-east-1 and us-west-2');
-  expect(clusterOfRun({ config, region: away }, { cache: 'catalog', test: true, replicationGroupId: 'any' })).toBe(
+  expect(() => getBackedUpCache(config, 'constructor')).toThrow('configured: catalog');
+  expect(() => getBackedUpCache({ ...config, backups: undefined }, 'catalog')).toThrow('configured: none');
+  expect(() => getConfiguredClusterId(catalog, 'eu-west-1')).toThrow('only in us-east-1 and us-west-2');
+  expect(getRunClusterId({ config, region: away }, { cache: 'catalog', test: true, replicationGroupId: 'any' })).toBe(
     'restore-test-catalog',
   );
-  expect(cachesIn({ ...config, backups: undefined }, away)).toEqual([]);
+  expect(listRegionCaches({ ...config, backups: undefined }, away)).toEqual([]);
 });
 
 const moving = (from: number | undefined, to: number | undefined, more: Partial<RestoreFacts> = {}) =>
@@ -281,8 +289,8 @@ test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
 ])(
   'a cutover back to the cluster that clients left by %s must be accepted explicitly: %s',
   (_, isHeld, run, newer, more) => {
-    const restore = { ...restoredBy(aRestoration({ region: home, ...run })), usedAt: ago(0) };
-    const found = doubtingPassedOver([manifest.dataFrom, ...newer].map(dated), [restore as never]);
+    const restore = { ...toRestoredRecord(aRestoration({ region: home, ...run })), usedAt: ago(0) };
+    const found = markSkippedBackups([manifest.dataFrom, ...newer].map(dated), [restore as never]);
     const { obstacles } = moving(100, 100, { found, promotedAt: ago(1000), ...more });
     expect(obstacles).toEqual(isHeld ? [expect.stringContaining('may contain corrupted data')] : []);
   },

@@ -1,20 +1,20 @@
 import { expect, test } from '@jest/globals';
-import { orderCluster } from '../../../functions/backups/io/order-cluster.ts';
-import { clusterOrder, lostSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { attemptsAt } from '../../../functions/backups/restore/lesser-orders.ts';
+import { createClusterWithFallback } from '../../../functions/backups/io/create-with-fallback.ts';
+import { buildCreateRequest, lostSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { listCreateAttempts } from '../../../functions/backups/restore/fallback-requests.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import { manifestOf } from '../../../functions/backups/take/manifest-of.ts';
+import { buildManifest } from '../../../functions/backups/take/build-manifest.ts';
 import { ClusterRefused } from '../../../functions/contract/errors.ts';
 import { type ClusterSettings, Manifest } from '../../../functions/contract/manifest.ts';
-import type { ClusterOrder } from '../../../functions/contract/restore.ts';
+import type { CreateClusterRequest } from '../../../functions/contract/restore.ts';
 import { ago, aRestoration, away, catalog, home, manifest } from './a-backup.ts';
 
 const tags = { team: 'shop' };
-const ofDeployment = { team: 'platform' };
+const deploymentTags = { team: 'platform' };
 const logs = [{ type: 'slow-log', format: 'json', service: 'cloudwatch-logs', destination: 'slow' }];
 
 const backedUp = (more: object) =>
-  manifestOf({} as never, { region: home, source: {}, snapshot: { shards: [] }, ...more } as never).manifest;
+  buildManifest({} as never, { region: home, source: {}, snapshot: { shards: [] }, ...more } as never).manifest;
 const earlier = (at: number, region: string, settings?: ClusterSettings) => ({
   at,
   manifest: { ...manifest, region, settings },
@@ -47,7 +47,7 @@ test('tags and logs that cannot be parsed do not affect other settings', () => {
 const ordered = (region: string, settings: ClusterSettings) => {
   const cache = { ...catalog, restore: { [region]: { subnetGroup: 'caches', securityGroups: [] } } };
   const made = { ...manifest, settings };
-  const order = clusterOrder({ manifest: made, bucket: '' }, { cache, region }) as ClusterOrder;
+  const order = buildCreateRequest({ manifest: made, bucket: '' }, { cache, region }) as CreateClusterRequest;
   return { order, lost: lostSettings(made, order) };
 };
 
@@ -67,21 +67,24 @@ test.each<[string, ClusterSettings, object, string[]]>([
 const { order } = ordered(home, { tags, logs });
 
 /** Requests a cluster from a fake ElastiCache that rejects requests according to `refusal`. */
-const placed = async (wanted: ClusterOrder, refusal: (kept: Required<ClusterSettings>) => string | false) => {
+const placed = async (wanted: CreateClusterRequest, refusal: (kept: Required<ClusterSettings>) => string | false) => {
   const made: unknown[] = [];
-  const create = async ({ kept }: ClusterOrder) => {
+  const create = async ({ kept }: CreateClusterRequest) => {
     const why = refusal(kept as never);
     if (why) throw new ClusterRefused(why);
     made.push(kept);
   };
-  const lacks = await orderCluster({ create }, { attempts: attemptsAt(wanted, ofDeployment), authToken: undefined });
+  const lacks = await createClusterWithFallback(
+    { create },
+    { attempts: listCreateAttempts(wanted, deploymentTags), authToken: undefined },
+  );
   return { made, lacks };
 };
 
 test.each<[string, (kept: ClusterSettings) => unknown, object, RegExp | undefined]>([
   ['nothing', () => false, { tags, logs }, undefined],
   ['the logs', (kept) => kept.logs?.length, { tags, logs: [] }, /without its log delivery\..*No: never/],
-  ['the old tags', (kept) => kept.tags?.team !== 'platform', { tags: ofDeployment, logs }, /without its tags\./],
+  ['the old tags', (kept) => kept.tags?.team !== 'platform', { tags: deploymentTags, logs }, /without its tags\./],
   ['both', (kept) => kept.tags?.team ?? kept.logs?.length, { tags: {}, logs: [] }, /its tags and its log delivery/],
 ])('if ElastiCache rejects %s, the cluster gets the rest', async (_, isRefused, kept, words) => {
   const { made, lacks } = await placed(order, (asked) => Boolean(isRefused(asked)) && 'No: never');
@@ -89,15 +92,15 @@ test.each<[string, (kept: ClusterSettings) => unknown, object, RegExp | undefine
 });
 
 test("a test gets the deployment's tags, and neither the tags nor the logs of production", async () => {
-  expect((await placed({ ...order, testedBy: 'one' }, () => false)).made).toEqual([{ tags: ofDeployment, logs: [] }]);
+  expect((await placed({ ...order, testedBy: 'one' }, () => false)).made).toEqual([{ tags: deploymentTags, logs: [] }]);
 });
 
 test("a cluster without tags and logs is requested once, and gets the deployment's tags only if necessary", () => {
   const { kept: _, ...plain } = order;
-  expect(attemptsAt(plain)).toHaveLength(1);
-  expect(attemptsAt(plain, ofDeployment).map(({ order, without }) => [order.kept?.tags, without])).toEqual([
+  expect(listCreateAttempts(plain)).toHaveLength(1);
+  expect(listCreateAttempts(plain, deploymentTags).map(({ order, without }) => [order.kept?.tags, without])).toEqual([
     [{}, []],
-    [ofDeployment, []],
+    [deploymentTags, []],
   ]);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { judgeParameter, misleadingOf } from '../../../functions/backups/parameter/trust.ts';
+import { evaluateCacheParameter, findMisleadingParameter } from '../../../functions/backups/parameter/trust.ts';
 import { aDoubt, answered, away, catalog, denied, home } from './a-backup.ts';
 
 const { parameter } = aDoubt;
@@ -28,7 +28,7 @@ test.each([
   ['refuted', { member: answered({ ...cluster.value, primary: 'other' }) }],
 ])('a parameter is %s (%#)', (verdict, sources) => {
   const usual = { cache: catalog, earlier: [], member: cluster, ...published(answered(parameter)) };
-  expect(judgeParameter(parameter, { ...usual, ...sources } as never).verdict).toBe(verdict);
+  expect(evaluateCacheParameter(parameter, { ...usual, ...sources } as never).verdict).toBe(verdict);
 });
 
 test.each([
@@ -37,7 +37,7 @@ test.each([
 ])('while its Region does not respond, a host outside ElastiCache is %s if it %s', (verdict, _, primaryRegion) => {
   const noted = { ...parameter, primaryRegion, primary: 'master.catalog.x.use1.cache.amazonaws.com' };
   const sources = { cache: catalog, earlier: [], member: undefined, noted, ...published(denied) };
-  expect(judgeParameter({ ...parameter, primary: 'a.example' }, sources as never).verdict).toBe(verdict);
+  expect(evaluateCacheParameter({ ...parameter, primary: 'a.example' }, sources as never).verdict).toBe(verdict);
 });
 
 test.each([
@@ -48,7 +48,7 @@ test.each([
   (verdict, primary) => {
     const value = { ...parameter, primary };
     const sources = { cache: catalog, earlier: [], member: absent, ...published(answered(value), denied) };
-    expect(judgeParameter(value, sources as never).verdict).toBe(verdict);
+    expect(evaluateCacheParameter(value, sources as never).verdict).toBe(verdict);
   },
 );
 
@@ -58,14 +58,14 @@ test('a wrong parameter misleads clients until a higher one replaces it', () => 
     parameter: { ...parameter, epoch: { counter: 2, region: home } },
     verdict: 'confirmed',
   } as const;
-  expect([misleadingOf([aDoubt]), misleadingOf([aDoubt, higher])]).toEqual([aDoubt, undefined]);
+  expect([findMisleadingParameter([aDoubt]), findMisleadingParameter([aDoubt, higher])]).toEqual([aDoubt, undefined]);
 });
 
 test('the previous value is reported only for a host outside ElastiCache, which is certainly an edit', () => {
   const naming = (primary: string) => ({ ...parameter, primary });
   const [before, foreign] = [naming('master.catalog-use1.x.use1.cache.amazonaws.com'), naming('a.example')];
   const judge = (value: typeof before) =>
-    judgeParameter(value, {
+    evaluateCacheParameter(value, {
       cache: catalog,
       earlier: [foreign, before],
       member: cluster,

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { describe } from '../../../functions/backups/checks/findings.ts';
+import { formatRestoreFinding } from '../../../functions/backups/checks/findings.ts';
 import {
   changeWarnings,
   dnsWarnings,
@@ -35,7 +35,7 @@ test.each([
   ['run on cache.t4g.small, but the cache ran on cache.r7g.large', 'cache.t4g.small', {}],
   ['1 of its 2 shards, and 1 of its 2 replicas', 'cache.r7g.large', { shards: 2, replicas: 2 }],
 ])('a smaller restored cache always causes a warning: %s', (words, nodeType, present) => {
-  expect(changeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(describe).join()).toMatch(
+  expect(changeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(formatRestoreFinding).join()).toMatch(
     new RegExp(words),
   );
 });
@@ -62,7 +62,9 @@ test.each([
   ['newer backup, newer.*or restore in us-east-1', [], newer, withSpare],
   ['whether us-east-1 has a newer backup: AccessDenied', older, denied, catalog],
 ])('a dry run reports a newer backup that it cannot reach: %s', (words, found, newest, cache) => {
-  expect(newerBackupWarnings(found, { cache, there: home, newest }).map(describe).join()).toMatch(new RegExp(words));
+  expect(newerBackupWarnings(found, { cache, there: home, newest }).map(formatRestoreFinding).join()).toMatch(
+    new RegExp(words),
+  );
 });
 
 test.each([
@@ -70,5 +72,5 @@ test.each([
   ['cannot currently be updated: it is an alias', answered('it is an alias')],
   ['Route 53 cannot be read', denied],
 ])('a dry run says whether DNS can follow: %s', (words, obstacle) => {
-  expect(dnsWarnings('catalog.internal', obstacle).map(describe).join()).toMatch(new RegExp(words));
+  expect(dnsWarnings('catalog.internal', obstacle).map(formatRestoreFinding).join()).toMatch(new RegExp(words));
 });

@@ -1,17 +1,17 @@
 import { expect, test } from '@jest/globals';
-import { onProblem } from '../../../functions/backups/advice/words.ts';
-import { mayBePaged, planOutage } from '../../../functions/backups/watch/plan-outage.ts';
+import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
+import { mayHaveBeenPaged, planOutage } from '../../../functions/backups/watch/plan-outage.ts';
 import { claimsOwnCluster, planParameter } from '../../../functions/backups/watch/plan-parameter.ts';
-import { afterRecord, planPass } from '../../../functions/backups/watch/plan-pass.ts';
+import { applyDnsSync, planPass } from '../../../functions/backups/watch/plan-pass.ts';
 import {
-  type EndedPass,
-  editsIn,
-  inDoubt,
-  isDoubted,
-  problemsIn,
+  type CompletedCachePass,
+  findParameterEdits,
+  hasUnconfirmedParameter,
+  listCacheProblems,
+  markUnconfirmed,
 } from '../../../functions/backups/watch/plan-problems.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
-import { notePaged } from '../../../functions/paging/outage-log.ts';
+import { recordOutagePage } from '../../../functions/paging/outage-log.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { aDoubt, ago, answered, atHome, away, catalog, denied, home, now } from './a-backup.ts';
 
@@ -25,12 +25,12 @@ const to = (region: string, counter: number) => ({
   epoch: { counter, region },
 });
 const [first, moved] = [to(home, 1), to(away, 2)];
-const served = { state: 'served', detail: 'd', isRegionSilent: false, isLoginRefused: false } as const;
+const served = { state: 'served', detail: 'd', isRegionUnresponsive: false, isAuthRejected: false } as const;
 
 type Held = readonly [parameter: typeof first, verdict?: string] | undefined;
 
 /** A pass in the home Region, with the parameters from both Regions. */
-const seeing = (own: Held, other: Held, more: object = {}): EndedPass => {
+const seeing = (own: Held, other: Held, more: object = {}): CompletedCachePass => {
   const both = [
     [home, own],
     [away, other],
@@ -53,7 +53,7 @@ const seeing = (own: Held, other: Held, more: object = {}): EndedPass => {
   } as never;
 };
 
-test.each<[string, string, EndedPass]>([
+test.each<[string, string, CompletedCachePass]>([
   ['all agree', '', seeing([first], [first])],
   ['no endpoint is published', 'write 1, note', seeing(undefined, undefined, { noted: answered(undefined) })],
   [
@@ -131,7 +131,7 @@ test('a Region looks for evidence of a cutover before it publishes or republishe
   expect([seeing([first], [first]), lost, seeing([first], [moved])].map(claimsOwnCluster)).toEqual([true, true, false]);
 });
 
-const pass = (more: object = {}): EndedPass => {
+const pass = (more: object = {}): CompletedCachePass => {
   const seen = seeing([first], [first], { parameter: first, confirmed: first, ...more });
   return { ...seen, ...planPass(seen) };
 };
@@ -161,7 +161,7 @@ test.each<[string, object, unknown[]]>([
 test('the clients of a record that has just been changed are no longer stranded', () => {
   const dns = { endpoint: 'a.host', record: { name: 'n', state: 'elsewhere' as const } };
   const states = [{}, { hasFollowed: true as const }].map(
-    (done) => afterRecord({ ...served, dns }, done).dns?.record?.state,
+    (done) => applyDnsSync({ ...served, dns }, done).dns?.record?.state,
   );
   expect(states).toEqual(['elsewhere', expect.not.stringMatching('elsewhere')]);
 });
@@ -174,20 +174,20 @@ test.each<[string[], object]>([
   [['Unconfirmed'], { unpublished: 'why' }],
   [['RecordNotChanged'], { followed: { failure: new Error('why') } }],
   [['Unconfirmed', 'StandbyAway'], { ...cut, followed: { replaced: 'why' } }],
-  [['PrimaryOutOfReach'], { availability: { ...served, isLoginRefused: true } }],
-  [[], { ...cut, parameter: moved, availability: { ...served, isLoginRefused: true } }],
+  [['PrimaryOutOfReach'], { availability: { ...served, isAuthRejected: true } }],
+  [[], { ...cut, parameter: moved, availability: { ...served, isAuthRejected: true } }],
 ])('a pass finds %j', (reasons, more) => {
-  expect(problemsIn(pass(more)).map(({ reason }) => reason)).toEqual(reasons);
+  expect(listCacheProblems(pass(more)).map(({ reason }) => reason)).toEqual(reasons);
 });
 
 test('a parameter that was paged as wrong stays suspect while it is unreadable, and no page reports that all clients can write', () => {
   const paged = { standing: [{ reason: 'Unconfirmed', pagedAt: ago(0) }] } as never;
-  expect([isDoubted(pass(cut), paged), isDoubted(pass(), paged), isDoubted(pass(cut), {} as never)]).toEqual([
-    true,
-    false,
-    false,
-  ]);
-  expect(inDoubt(served).state).toBe('unknown');
+  expect([
+    hasUnconfirmedParameter(pass(cut), paged),
+    hasUnconfirmedParameter(pass(), paged),
+    hasUnconfirmedParameter(pass(cut), {} as never),
+  ]).toEqual([true, false, false]);
+  expect(markUnconfirmed(served).state).toBe('unknown');
 });
 
 const checks = {
@@ -195,8 +195,8 @@ const checks = {
   x: { state: 'unserved' },
   f: { state: 'unserved', refusal: 'OOM' },
   '?': { state: 'unknown' },
-  l: { state: 'unknown', isLoginRefused: true },
-  s: { state: 'unknown', isRegionSilent: true },
+  l: { state: 'unknown', isAuthRejected: true },
+  s: { state: 'unknown', isRegionUnresponsive: true },
 } as const;
 
 /** Each letter is one minute. For the pages, `A` is ALARM, `W` is an ALARM that opens a new incident, and `O` is OK. */
@@ -217,8 +217,8 @@ test.each([
     const availability = { ...served, ...checks[letter as keyof typeof checks] };
     const at = now.getTime() + minute * minuteMs;
     const { to, page } = planOutage(outage, { here, published: home, availability, now: at });
-    outage = page ? notePaged(to, { ...page, now: at }) : to;
-    return page ? { over: 'O', began: page.wakesAgain ? 'W' : 'A' }[page.topic] : ' ';
+    outage = page ? recordOutagePage(to, { ...page, now: at }) : to;
+    return page ? { over: 'O', began: page.opensNewIncident ? 'W' : 'A' }[page.topic] : ' ';
   });
   expect(paged.join('').trimEnd()).toBe(pages);
 });
@@ -238,14 +238,14 @@ test.each([
   ['StandbyAway (us-west-2)', /^StandbyAway \(us-west-2\): that Region cannot be reached/],
   ['OfANewerRelease', /see its section in the runbook/],
 ])('gdf explains the cache problem %s', (name, words) => {
-  expect(onProblem(name)).toMatch(words);
+  expect(explainCacheProblem(name)).toMatch(words);
 });
 
 const foreign = { ...first, primary: 'cache.stranger.example' };
 const real = { ...first, primary: 'master.catalog-use1.abc123.use1.cache.amazonaws.com', reader: undefined };
 const unchecked = (own: object) => seeing([{ ...real, ...own }, 'unknown'], [real], { noted: answered(real) });
 
-test.each<[string, boolean, EndedPass]>([
+test.each<[string, boolean, CompletedCachePass]>([
   ['a refuted host', true, seeing([foreign, 'refuted'], [first])],
   [
     'a refuted host before anything was recorded',
@@ -259,7 +259,7 @@ test.each<[string, boolean, EndedPass]>([
   ['such a host, if the confirmed one has no known form either', false, seeing([foreign, 'unknown'], [first])],
   ['confirmed endpoints that have changed since', false, seeing([first, 'refuted'], [first])],
 ])('%s is an edit of this Region: %s', (_, isEdit, pass) => {
-  expect(editsIn({ ...pass, copies: { differ: false } }).endpoint !== undefined).toBe(isEdit);
+  expect(findParameterEdits({ ...pass, copies: { differ: false } }).endpoint !== undefined).toBe(isEdit);
 });
 
 test.each([
@@ -285,7 +285,7 @@ test.each([
     told: [{ topic: 'over', at: ago(endedMs) }],
     revision: 1,
   };
-  const availability = { state: 'unknown', detail: 'd', isRegionSilent: true, isLoginRefused: false } as const;
+  const availability = { state: 'unknown', detail: 'd', isRegionUnresponsive: true, isAuthRejected: false } as const;
   const check = { here: away, published: home, availability, beganAt: now.getTime() - 20_000, now: now.getTime() };
   expect(planOutage(over, check).to?.downSince).toBe(downSince);
 });
@@ -295,9 +295,11 @@ test.each([
   [false, 'its page was not due yet', 170_000, []],
   [false, 'its page is recorded', 200_000, [{ topic: 'began', at: ago(10_000) }]],
 ])('an outage may have left an unknown incident: %s, if %s', (expected, _, ms, told) => {
-  expect(mayBePaged({ since: ago(ms), downSince: ago(ms), told, revision: 1 }, now.getTime())).toBe(expected);
+  expect(mayHaveBeenPaged({ since: ago(ms), downSince: ago(ms), told, revision: 1 }, now.getTime())).toBe(expected);
 });
 
 test('an outage that has ended leaves no unknown incident', () => {
-  expect(mayBePaged({ since: ago(900_000), servedSince: ago(0), told: [], revision: 1 }, now.getTime())).toBe(false);
+  expect(mayHaveBeenPaged({ since: ago(900_000), servedSince: ago(0), told: [], revision: 1 }, now.getTime())).toBe(
+    false,
+  );
 });

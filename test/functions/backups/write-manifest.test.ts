@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { manifestOf } from '../../../functions/backups/take/manifest-of.ts';
+import { buildManifest } from '../../../functions/backups/take/build-manifest.ts';
 import { writeManifest } from '../../../functions/handlers/write-manifest.ts';
 import { ago, denied, home, manifest as made } from './a-backup.ts';
 
@@ -101,7 +101,7 @@ test("a backup without its files fails, although the other Region's backup of th
 
 test("a manifest requires a file for each shard, and uses the run's time if ElastiCache does not report one", () => {
   const of = (files: unknown) =>
-    manifestOf(
+    buildManifest(
       { openedAt: ago(0) } as never,
       { source: {}, snapshot: { shards: [{ slots: '0-16383' }] }, files } as never,
     );

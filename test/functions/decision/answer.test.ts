@@ -1,22 +1,22 @@
 import { expect, test } from '@jest/globals';
-import { parseAnswer, requestIdOf } from '../../../functions/contract/answer.ts';
+import { getApprovalRequestId, parseAnswer } from '../../../functions/contract/answer.ts';
 import type { ApprovalRequest } from '../../../functions/contract/approval.ts';
 import type { Incident } from '../../../functions/contract/journal.ts';
 import { parseRequest } from '../../../functions/contract/problems.ts';
 import { FailoverRequest } from '../../../functions/contract/request.ts';
-import { requestNamed, taskAnswerOf, whyNotSecondPerson } from '../../../functions/decision/answer.ts';
-import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
+import { checkSecondApprover, requireOpenRequest, toTaskAnswer } from '../../../functions/decision/answer.ts';
+import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { instant, now, west } from '../../support/sessions.ts';
 
 const datastore = 'sessions';
-const asked = promotionProposed(datastore, assessmentOf());
-const request = requestOf(asked, { owner: 'me', now: new Date(now), seconds: 900 });
+const asked = proposePromotion(datastore, assessmentOf());
+const request = buildApprovalRequest(asked, { owner: 'me', now: new Date(now), seconds: 900 });
 const claim = { owner: 'me', since: instant(now), yielding: true };
 const named = (changed: Partial<ApprovalRequest>, rest: Partial<Incident> = {}): ApprovalRequest =>
-  requestNamed(
+  requireOpenRequest(
     { datastore, claim, approval: { ...request, ...changed }, ...rest },
-    { id: requestIdOf(request), region: west, now },
+    { id: getApprovalRequestId(request), region: west, now },
   );
 const waitingRun = { claim: { ...claim, owner: 'another' } };
 
@@ -50,14 +50,14 @@ test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
 test('the operator who started a run can decline it, but only someone else can approve it', () => {
   const question = { run: { trigger: 'manual', requestedBy: 'ada' }, asked } as const;
   const answers = [{ by: 'ADA' }, { by: 'ada', decline: true }, { by: 'bob' }];
-  expect(answers.map((answer) => whyNotSecondPerson(question, answer) === undefined)).toEqual([false, true, true]);
+  expect(answers.map((answer) => checkSecondApprover(question, answer) === undefined)).toEqual([false, true, true]);
 });
 
 test('a placeholder is recorded neither as a reason nor as a name', () => {
   const [by, reason] = ['ada', 'YOUR REASON'];
-  expect(taskAnswerOf(asked, { by, reason })).toEqual({ output: JSON.stringify({ approvedBy: by, ...asked }) });
-  expect(taskAnswerOf(asked, { by, reason, decline: true })).toMatchObject({ cause: 'ada' });
-  expect(taskAnswerOf(asked, { by, reason: 'it is back', decline: true })).toMatchObject({ cause: 'ada: it is back' });
+  expect(toTaskAnswer(asked, { by, reason })).toEqual({ output: JSON.stringify({ approvedBy: by, ...asked }) });
+  expect(toTaskAnswer(asked, { by, reason, decline: true })).toMatchObject({ cause: 'ada' });
+  expect(toTaskAnswer(asked, { by, reason: 'it is back', decline: true })).toMatchObject({ cause: 'ada: it is back' });
   expect(parseRequest(FailoverRequest, { datastore, reason, requestedBy: 'Your name ' })).toEqual(
     FailoverRequest.parse({ datastore }),
   );

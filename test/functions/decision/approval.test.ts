@@ -1,24 +1,24 @@
 import { expect, test } from '@jest/globals';
-import type { Approval, ApprovalRequest, Asked } from '../../../functions/contract/approval.ts';
+import type { Approval, ApprovalRequest, ApprovalTerms } from '../../../functions/contract/approval.ts';
 import type { Decision, Evidence } from '../../../functions/contract/evidence.ts';
 import type { Run } from '../../../functions/contract/execution.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import {
-  afterDecline,
-  coveredBy,
-  isSeparationAsked,
+  applyRecentDecline,
+  buildApprovalRequest,
+  isSeparationRequested,
   parseApproval,
-  promotionProposed,
-  requestOf,
-  separationProposed,
+  proposePromotion,
+  proposeSeparation,
+  validateApproval,
   withLossMargin,
 } from '../../../functions/decision/approval.ts';
-import { notTwoPeople, principalOf } from '../../../functions/state/principal.ts';
+import { checkTwoPersonRule, parsePrincipal } from '../../../functions/state/principal.ts';
 import { justPromotable } from '../../support/evidence.ts';
 import { aRun, arnOf } from '../../support/run.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
-const asked: Asked = {
+const asked: ApprovalTerms = {
   action: 'promote',
   datastore: 'sessions',
   target: west,
@@ -27,7 +27,7 @@ const asked: Asked = {
   lossBoundMs: 61_000,
 };
 const request = (parts: Partial<ApprovalRequest> = {}): ApprovalRequest => ({
-  ...requestOf(asked, { owner: aRun().execution.id, now: new Date(ago(900)), seconds: 900 }),
+  ...buildApprovalRequest(asked, { owner: aRun().execution.id, now: new Date(ago(900)), seconds: 900 }),
   ...parts,
 });
 const byHand = (requestedBy?: string): Run => aRun({ trigger: 'manual', requestedBy });
@@ -37,7 +37,7 @@ test('the approval request includes the next epoch, the objections, and each wai
   const objections = against('LossAboveLimit', 'NotPreferred');
   const decision = { action: 'ask', reason: 'r', objections, waived: against('TargetUnfit', 'DataUnknown') } as const;
   const proposed = (parts: Partial<Evidence>) =>
-    promotionProposed('sessions', { decision: { ...decision }, evidence: { ...justPromotable, ...parts } });
+    proposePromotion('sessions', { decision: { ...decision }, evidence: { ...justPromotable, ...parts } });
   const waives = ['DataUnknown', 'NotPreferred', 'LossAboveLimit'];
 
   expect(proposed({ proposedEpoch: { counter: 9, region: west } })).toEqual({
@@ -56,7 +56,7 @@ test.each([
   "the approval request for a separation includes the promotion's epoch and a loss of %s",
   (lossBoundMs, target) => {
     const evidence = { ...justPromotable, target: { ...target, faults: [] } };
-    expect(separationProposed('sessions', { epoch: { counter: 5, region: west }, evidence })).toEqual({
+    expect(proposeSeparation('sessions', { epoch: { counter: 5, region: west }, evidence })).toEqual({
       ...asked,
       action: 'separate',
       waives: [],
@@ -76,14 +76,14 @@ test.each<[lossBoundMs: number | 'unknown', why: string, parts: Partial<Evidence
   ['unknown', 'no check found the primary gone: it accepts writes until it is demoted', { badSince: undefined }],
 ])('the approval request allows a loss of %s ms: %s', (lossBoundMs, _, parts) => {
   const evidence = { ...justPromotable, ...parts };
-  const proposed = separationProposed('sessions', { epoch: { counter: 5, region: west }, evidence });
+  const proposed = proposeSeparation('sessions', { epoch: { counter: 5, region: west }, evidence });
   expect(withLossMargin(proposed, { lossLimit: 1 })).toEqual({ ...proposed, lossBoundMs });
 });
 
 interface Facts {
   readonly run?: Run;
   readonly noted?: Partial<ApprovalRequest> | 'nothing';
-  readonly doing?: Partial<Asked>;
+  readonly doing?: Partial<ApprovalTerms>;
   readonly at?: number;
 }
 const unknown = { lossBoundMs: 'unknown' } as const;
@@ -120,7 +120,7 @@ test.each<[result: string, what: string, answer: Partial<Approval>, facts?: Fact
 ])("the operator's answer is %s: %s", (result, _, answer, { run = aRun(), noted = {}, doing = {}, at = now } = {}) => {
   const open = noted === 'nothing' ? undefined : request(noted);
   const cover = () =>
-    coveredBy(
+    validateApproval(
       { ...asked, approvedBy: 'grace', ...answer },
       { run, request: open, doing: { ...asked, ...doing }, now: new Date(at) },
     );
@@ -132,7 +132,7 @@ interface Declined {
   readonly action?: Decision['action'];
   readonly at?: number;
   readonly trigger?: Run['trigger'];
-  readonly asks?: Partial<Asked>;
+  readonly asks?: Partial<ApprovalTerms>;
   readonly noted?: Partial<ApprovalRequest>;
 }
 test.each<[action: string, why: string, facts: Declined]>([
@@ -151,7 +151,7 @@ test.each<[action: string, why: string, facts: Declined]>([
   (expected, _, { action = 'ask', at = now, trigger = 'automatic', ...facts }) => {
     const declined = request({ declinedAt: instant(now), ...facts.noted });
     const before = { request: declined, asks: { ...asked, ...facts.asks }, trigger, seconds: 900, now: new Date(at) };
-    expect(afterDecline({ action, reason: 'r', objections: [], waived: [] }, before).action).toBe(expected);
+    expect(applyRecentDecline({ action, reason: 'r', objections: [], waived: [] }, before).action).toBe(expected);
   },
 );
 
@@ -169,17 +169,17 @@ test.each([
   ['stra\u00dfe', 'STRASSE'],
   ['jos\u00e9', 'jose\u0301'],
 ])('the names %j and %j count as one person', (first, second) => {
-  expect(principalOf(first)).toEqual(principalOf(second));
-  expect(notTwoPeople(first, second)).toEqual(expect.any(String));
-  expect(notTwoPeople(first, 'grace')).toBeUndefined();
+  expect(parsePrincipal(first)).toEqual(parsePrincipal(second));
+  expect(checkTwoPersonRule(first, second)).toEqual(expect.any(String));
+  expect(checkTwoPersonRule(first, 'grace')).toBeUndefined();
 });
 
 test.each([undefined, '   ', 'ada\n', 'ada\u200b', '\u202eada', '\u3164', 'alarm', ' Reconcile', 'YOUR NAME'])(
   '%j does not count as the name of a person',
   (name) => {
-    expect(principalOf(name)).toHaveProperty('problem');
-    expect(notTwoPeople(name, 'grace')).toMatch(/^requestedBy: /);
-    expect(notTwoPeople('grace', name)).toMatch(/^approvedBy: /);
+    expect(parsePrincipal(name)).toHaveProperty('problem');
+    expect(checkTwoPersonRule(name, 'grace')).toMatch(/^requestedBy: /);
+    expect(checkTwoPersonRule('grace', name)).toMatch(/^approvedBy: /);
   },
 );
 
@@ -191,7 +191,7 @@ test.each<[isOpen: boolean, parts: Partial<ApprovalRequest>]>([
   [false, { expiresAt: instant(ago(1)) }],
 ])('a request to separate is open: %s, with %j', (isOpen, parts) => {
   const separation = request({ asked: { ...asked, action: 'separate' }, ...parts });
-  expect(isSeparationAsked(separation, new Date(ago(1)))).toBe(isOpen);
+  expect(isSeparationRequested(separation, new Date(ago(1)))).toBe(isOpen);
 });
 
 test.each([
@@ -200,5 +200,5 @@ test.each([
 ])('after a request from 900 s ago was declined, a run will %s in an outage of %i s', (action, seconds) => {
   const before = { request: request({ declinedAt: instant(ago(899)) }), asks: asked, seconds: 900, now: new Date(now) };
   const decision: Decision = { action: 'ask', reason: 'r', objections: [], waived: [] };
-  expect(afterDecline(decision, { ...before, trigger: 'automatic', badSince: ago(seconds) }).action).toBe(action);
+  expect(applyRecentDecline(decision, { ...before, trigger: 'automatic', badSince: ago(seconds) }).action).toBe(action);
 });

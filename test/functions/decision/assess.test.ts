@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { TestWrite } from '../../../functions/contract/touch.ts';
 import type { AssessmentContext } from '../../../functions/decision/assess.ts';
-import { assess, darkMembers } from '../../../functions/decision/assess.ts';
+import { assess, listUnreachableMembers } from '../../../functions/decision/assess.ts';
 import { decide } from '../../../functions/decision/decide.ts';
-import { objections } from '../../../functions/decision/guards.ts';
+import { findGuardViolations } from '../../../functions/decision/guards.ts';
 import type { GroupView } from '../../../functions/ports.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import {
@@ -19,9 +19,9 @@ import {
 import { ago, east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
 import { intent, memory, noted } from '../../support/standing.ts';
 
-const weighed = (parts: Partial<Observation> = {}, asked: Partial<AssessmentContext> = {}) =>
+const assessWith = (parts: Partial<Observation> = {}, asked: Partial<AssessmentContext> = {}) =>
   assess(primaryLost(parts), { trigger: 'automatic', override: [], ...asked });
-const actionOf = (parts: Partial<Observation> = {}) => decide(weighed(parts), sessions.policy, now).action;
+const actionOf = (parts: Partial<Observation> = {}) => decide(assessWith(parts), sessions.policy, now).action;
 const views = (own: GroupView, other?: GroupView) => ({
   groups: new Map([[west, answered(own)], ...(other ? [[east, answered(other)] as const] : [])]),
 });
@@ -43,25 +43,27 @@ test.each<[promoted: boolean, without: string, parts: Partial<Observation>]>([
 });
 
 /** A test write that was delegated to us-east-1, because there is no network path to it. */
-const madeThere = (write: Pick<TestWrite, 'reach' | 'wrote'>) => ({
+const delegatedWrite = (write: Pick<TestWrite, 'reach' | 'wrote'>) => ({
   touch: answered(touchAnswer({ remote: { ...write, delegatedTo: east } })),
   datastore: { ...sessions, network: {} },
 });
 
 test('a write that fails from within the primary Region is not a second confirmation', () => {
-  const evidence = weighed({ ...madeThere({ reach: 'unreachable', wrote: false }), clientAlarms: [] });
-  expect(objections(evidence, sessions.policy, now).map(({ guard }) => guard)).toEqual(['TooFewConfirmations']);
+  const evidence = assessWith({ ...delegatedWrite({ reach: 'unreachable', wrote: false }), clientAlarms: [] });
+  expect(findGuardViolations(evidence, sessions.policy, now).map(({ guard }) => guard)).toEqual([
+    'TooFewConfirmations',
+  ]);
 });
 
 test('an operator decides if a write succeeds in the primary Region while clients fail, regardless of the loss limit', () => {
-  const passes = madeThere({ reach: 'alive', wrote: true });
+  const passes = delegatedWrite({ reach: 'alive', wrote: true });
   const policy = { ...sessions.policy, lossLimit: 3600 };
-  expect(decide(weighed(passes), policy, now)).toMatchObject({ action: 'ask', code: 'LossAboveLimit' });
-  expect(decide(weighed({ ...passes, clientAlarms: [] }), policy, now).action).toBe('hold');
+  expect(decide(assessWith(passes), policy, now)).toMatchObject({ action: 'ask', code: 'LossAboveLimit' });
+  expect(decide(assessWith({ ...passes, clientAlarms: [] }), policy, now).action).toBe('hold');
 });
 
 test('under approve, a run waits for a second confirmation only if one is configured', () => {
-  const silent = { ...madeThere({ reach: 'unknown', wrote: false }), hasWitness: true, clientAlarms: [] };
+  const silent = { ...delegatedWrite({ reach: 'unknown', wrote: false }), hasWitness: true, clientAlarms: [] };
   const probe = probeMemory({ badSince: ago(sessions.policy.persistence) });
   const asking = { ...silent, probe, automation: 'approve' } as const;
   expect(actionOf(asking)).toBe('wait');
@@ -70,7 +72,7 @@ test('under approve, a run waits for a second confirmation only if one is config
 
 test('the evidence shows how long the lagging shard did not accept writes', () => {
   const shards = probeMemory().shards.map((shard) => ({ ...shard, unwritable: { from: ago(50), to: ago(20) } }));
-  expect(weighed({ probe: probeMemory({ shards }) })).toMatchObject({
+  expect(assessWith({ probe: probeMemory({ shards }) })).toMatchObject({
     hasUnwritableShard: true,
     target: { unwritableMs: 30_000 },
   });
@@ -78,10 +80,10 @@ test('the evidence shows how long the lagging shard did not accept writes', () =
 
 test('a full sync from the primary blocks a promotion, even though no heartbeat or offset advances', () => {
   const local = { reach: 'alive' as const, shards: [shardLook({ copying: true })] };
-  const evidence = weighed({ touch: answered(touchAnswer({ local })) });
-  expect(evidence.badSince).toBe(weighed().badSince);
+  const evidence = assessWith({ touch: answered(touchAnswer({ local })) });
+  expect(evidence.badSince).toBe(assessWith().badSince);
   const against = (trigger: 'automatic' | 'planned') =>
-    objections({ ...evidence, trigger }, sessions.policy, now).map(({ guard }) => guard);
+    findGuardViolations({ ...evidence, trigger }, sessions.policy, now).map(({ guard }) => guard);
   expect(against('automatic')).toEqual(['TargetUnfit', 'DataStillArriving']);
   expect(against('planned')).toContain('TargetUnfit');
 });
@@ -91,7 +93,7 @@ test('a Region that left the Global Datastore is not waited for', () => {
   const gone = failed('refused');
   const still = { ...groupView(east), members: [...groupView(east).members, memberOf(third)] };
   const darkOf = (view: GroupView) =>
-    darkMembers(
+    listUnreachableMembers(
       primaryLost({
         groups: new Map([
           [west, answered(view)],
@@ -106,7 +108,7 @@ test('a Region that left the Global Datastore is not waited for', () => {
 test('sources that could not be read add nothing to the evidence', () => {
   const none = { groups: new Map(), witness: new Map(), published: new Map(), probe: undefined, clientAlarms: [] };
   const unread = { member: failed('unknown'), touch: failed('unknown'), recordEpoch: failed('unknown') };
-  const evidence = weighed({ ...none, ...unread, incident: { datastore: 'sessions' }, automation: 'unreadable' });
+  const evidence = assessWith({ ...none, ...unread, incident: { datastore: 'sessions' }, automation: 'unreadable' });
   const { dataArriving, confirmations, roles, ...rest } = evidence;
   expect([dataArriving, ...confirmations].map(({ verdict }) => verdict)).toEqual(Array(4).fill('unknown'));
   expect(roles).toEqual({ here: 'unknown', disagree: [] });
@@ -153,7 +155,7 @@ test.each<[what: string, expected: object, parts: Partial<Observation>, asked?: 
   ['a change that only the primary sees', { change: { status: 'modifying' } }, views(groupView(east), modifying)],
   ['a change that only the witness sees', { change: { status: 'modifying' } }, witness('modifying')],
 ])('the evidence includes %s', (_, expected, parts, asked = {}) => {
-  expect(weighed(parts, asked)).toMatchObject(expected);
+  expect(assessWith(parts, asked)).toMatchObject(expected);
 });
 
 const leaving = groupView(east).members.map((it) => (it.region === west ? { ...it, status: 'disassociating' } : it));
@@ -165,7 +167,7 @@ test.each<[member: string, why: string, parts: Partial<Observation>]>([
   ['lastPromotedAt', 'no promotion is published', {}],
   ['preferredUnable', 'this Region itself is the preferred one', views({ ...groupView(east), members: leaving })],
 ])('the evidence has no %s if %s', (member, _, parts) => {
-  expect(weighed(parts)).not.toHaveProperty(member);
+  expect(assessWith(parts)).not.toHaveProperty(member);
 });
 
 const called = (parts: Parameters<typeof intent>[1] = {}) => noted(intent(2, { calledAt: instant(ago(10)), ...parts }));
@@ -193,7 +195,7 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
   ],
   ['hold', 'our switchover is in progress', called({ kind: 'switchover' })],
 ])('a change that outlasts the grace period results in %s if %s', (action, _, parts) => {
-  const evidence = weighed({ ...views(modifying), ...parts }, { changeSince: ago(600) });
+  const evidence = assessWith({ ...views(modifying), ...parts }, { changeSince: ago(600) });
   const decision = decide(evidence, sessions.policy, now);
   expect(decision).toMatchObject({ action, code: 'ChangeInProgress' });
   expect(decision.reason.includes('was requested at 11:59:50 UTC')).toBe(action === 'hold');
@@ -217,7 +219,7 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
   ['ask', 'that separation was rejected', overdue({ ...separating, separateRefusedAt: instant(now) })],
   ['ask', 'that separation is an hour old', overdue({ separateCalledAt: instant(ago(3600)) })],
 ])('if the policy allows a separation, an overdue promotion results in %s if %s', (action, _, parts) => {
-  const evidence = weighed({ ...views(modifying), ...parts }, { changeSince: ago(600) });
+  const evidence = assessWith({ ...views(modifying), ...parts }, { changeSince: ago(600) });
   const decision = decide(evidence, { ...sessions.policy, separation: 'approve' }, now);
   expect(decision).toMatchObject({ action, code: 'ChangeInProgress' });
 });

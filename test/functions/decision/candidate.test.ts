@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
-import { assessCandidate, lostKeys } from '../../../functions/decision/candidate.ts';
+import { assessCandidate, detectKeyLoss } from '../../../functions/decision/candidate.ts';
 import type { GroupView, MemberView } from '../../../functions/ports.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -64,7 +64,7 @@ test.each<[lost: boolean, what: string, shards: ShardReading[]]>([
   [false, 'the number of its keys cannot be read', [shardLook({ keys: undefined, heartbeat: undefined })]],
   [false, 'a young datastore has its keys', [beats(3, 9)]],
 ])('a minute after its promotion, a new primary has lost its keys: %s, because %s', (lost, _, seen) => {
-  expect(lostKeys(seen, { calledAt: instant(ago(60)), now }) !== undefined).toBe(lost);
+  expect(detectKeyLoss(seen, { calledAt: instant(ago(60)), now }) !== undefined).toBe(lost);
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Datastore } from '../../../functions/contract/config.ts';
-import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { assessClientAlarms } from '../../../functions/decision/client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite } from '../../../functions/decision/confirmations.ts';
 import type { AlarmView, CallResult, GroupView } from '../../../functions/ports.ts';
@@ -9,8 +9,8 @@ import { answered, failed, primaryLost, probeMemory, touchAnswer, witnessAnswer 
 import { ago, east, groupView, metricAlarm, outside, sessions, west } from '../../support/sessions.ts';
 
 const day = 24 * 3600;
-const touched = (parts: Partial<TouchAnswer>) => ({ touch: answered(touchAnswer(parts)) });
-const remote = (parts: Partial<NonNullable<TouchAnswer['remote']>>) =>
+const touched = (parts: Partial<TouchResponse>) => ({ touch: answered(touchAnswer(parts)) });
+const remote = (parts: Partial<NonNullable<TouchResponse['remote']>>) =>
   touched({ remote: { reach: 'alive', wrote: false, ...parts } });
 const delegated = (parts: Parameters<typeof remote>[0]) => remote({ ...parts, delegatedTo: east });
 const silent = { reach: 'unreachable' as const };

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { Decision, Evidence } from '../../../functions/contract/evidence.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import { guards } from '../../../functions/contract/request.ts';
-import { afterAssessment, decide } from '../../../functions/decision/decide.ts';
+import { chooseNextState, decide } from '../../../functions/decision/decide.ts';
 import { dataLosingGuards } from '../../../functions/decision/guards.ts';
 import { confirmation, justPromotable, policy } from '../../support/evidence.ts';
 import { ago, east, now, outside, west } from '../../support/sessions.ts';
@@ -210,7 +210,7 @@ test.each<[against: Guard[], what: string, facts: Partial<Evidence>]>([
 ])('a switchover is held by %j if %s', (against, _, facts) => {
   const decision = judge({ ...healthy, ...facts });
   expect(guardsOf(decision.objections)).toEqual(against);
-  expect(afterAssessment(decision, { mode: 'switchover', claim: 'held' })).toBe(
+  expect(chooseNextState(decision, { mode: 'switchover', claim: 'held' })).toBe(
     against.length > 0 ? 'close' : 'switch',
   );
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import { assessCandidate } from '../../../functions/decision/candidate.ts';
-import { servedAfter } from '../../../functions/decision/client-alarms.ts';
+import { lastAvailableTime } from '../../../functions/decision/client-alarms.ts';
 import { isOverestimate, reportedLoss } from '../../../functions/decision/data-loss.ts';
 import { lossBound, recoveryPoint, unwritableMs } from '../../../functions/decision/loss-bound.ts';
 import type { AlarmPoint, AlarmView } from '../../../functions/ports.ts';
@@ -148,7 +148,7 @@ test.each<[verdict: 'down' | 'up', served: number | undefined, what: string, ala
   ['up', 10, 'a forced alarm over fine data', [seen(named(points([10, false])))]],
   ['up', undefined, 'an alarm that is down', [seen(named(until(40)))]],
 ])('client alarms that say %s show that the primary served until %s s ago: %s', (verdict, served, _, clientAlarms) => {
-  const found = servedAfter({ clientAlarms, readAt: now }, { since: ago(600), verdict });
+  const found = lastAvailableTime({ clientAlarms, readAt: now }, { since: ago(600), verdict });
   expect(found).toBe(served === undefined ? undefined : ago(served));
 });
 
@@ -247,7 +247,7 @@ test.each([
   const clientAlarms = [
     { region: outside, alarm: answered(metricAlarm('errors', { periodSeconds: undefined, recent })) },
   ];
-  expect(servedAfter(primaryLost({ clientAlarms }), { since: ago(3600), verdict: 'down' })).toBe(servedAt);
+  expect(lastAvailableTime(primaryLost({ clientAlarms }), { since: ago(3600), verdict: 'down' })).toBe(servedAt);
 });
 
 test.each<[isKnown: boolean, what: string, beatAt: number]>([

@@ -1,19 +1,19 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import { minLossLimitSeconds, Policy, Profile, probeIntervalSeconds } from '../../../functions/contract/policy.ts';
-import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { rememberCheck } from '../../../functions/decision/probe-history.ts';
-import { blindness } from '../../../functions/health/blindness.ts';
+import { findBlindnessReason } from '../../../functions/health/blindness.ts';
 import { answered, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, east, now } from '../../support/sessions.ts';
 
 const memory = { shard: '0', heartbeatCount: 7, stream: 'a', position: 100 };
 /** Returns the `Probe` memory after a check at `now`. Checks run every 10 s. */
 const look = (
-  answer: TouchAnswer | undefined,
+  answer: TouchResponse | undefined,
   { before = probeMemory(), role = 'SECONDARY' }: { before?: ProbeMemory; role?: ProbeMemory['role'] } = {},
 ) => rememberCheck(before, { datastore: 'sessions', role, answer, at: now, intervalMs: 10_000 });
-const shards = (...all: Parameters<typeof shardLook>[0][]): TouchAnswer =>
+const shards = (...all: Parameters<typeof shardLook>[0][]): TouchResponse =>
   touchAnswer({ local: { reach: 'alive', shards: all.map((parts) => shardLook(parts)) } });
 const beat = (ageMs: number, shard = '0') => ({ shard, heartbeat: { writtenAt: now - ageMs, count: 8 } });
 const offset = (stream: string, position: number) => ({ offset: { stream, position } });
@@ -37,7 +37,7 @@ type Row = readonly [badSince?: number, stoppedSince?: number];
 const answering = touchAnswer({ remote: { reach: 'alive', wrote: false } });
 const unsure = touchAnswer({ local: { reach: 'unknown', shards: [shardLook()] } });
 const empty = touchAnswer({ local: { reach: 'alive', shards: [] } });
-test.each<[what: string, answer: TouchAnswer | undefined, row: Row, before?: Partial<ProbeMemory>]>([
+test.each<[what: string, answer: TouchResponse | undefined, row: Row, before?: Partial<ProbeMemory>]>([
   ['the first failed check starts the series and the stop', bad, [now, now], fresh],
   ['later failed checks keep the start time', bad, [ago(50), ago(300)]],
   ['a primary that responds and does not accept writes changes nothing', answering, [ago(50), ago(300)]],
@@ -207,7 +207,7 @@ test('`role:master` means a writable node, unless heartbeats arrive in the same 
 
 const failedOn = (...unwritable: string[]) => touchAnswer({ remote: { reach: 'alive', wrote: false, unwritable } });
 const series = (from: number, to: number) => ({ from: ago(from), to: ago(to) });
-test.each<[what: string, answer: TouchAnswer, after: object | undefined, before?: ReturnType<typeof series>]>([
+test.each<[what: string, answer: TouchResponse, after: object | undefined, before?: ReturnType<typeof series>]>([
   ['grows with each failed write', failedOn('0'), series(600, 0)],
   ['stays if no shard was reached', bad, series(600, 10)],
   ['ends if the shard may have taken the write', failedOn('1'), undefined],
@@ -251,13 +251,13 @@ test("a test write that the primary's Region made is remembered as delegated", (
 });
 
 test('a check that cannot count the keys of a secondary is blind', () => {
-  expect(blindness('SECONDARY', answered(shards({})))).toBeUndefined();
-  expect(blindness('SECONDARY', answered(shards({ keys: undefined })))).toBeDefined();
+  expect(findBlindnessReason('SECONDARY', answered(shards({})))).toBeUndefined();
+  expect(findBlindnessReason('SECONDARY', answered(shards({ keys: undefined })))).toBeDefined();
 });
 
 test('a check of a primary that rejects the heartbeat is blind, unless the cache is full', () => {
-  expect(blindness('PRIMARY', answered(shards({ beat: false, refusal: 'NOPERM' })))).toBeDefined();
-  expect(blindness('PRIMARY', answered(shards({ beat: false, refusal: 'OOM' })))).toBeUndefined();
+  expect(findBlindnessReason('PRIMARY', answered(shards({ beat: false, refusal: 'NOPERM' })))).toBeDefined();
+  expect(findBlindnessReason('PRIMARY', answered(shards({ beat: false, refusal: 'OOM' })))).toBeUndefined();
 });
 
 test('a restarted heartbeat count indicates lost keys, even if they were not counted', () => {
@@ -280,8 +280,8 @@ test('client writes to an old primary do not count as data from the new primary 
 test('a primary that refuses every connection is a finding, and one that rejects our credentials makes the check blind', () => {
   const refusing = (refusal: string) =>
     answered({ seenAt: 0, local: { reach: 'alive' as const, refusal, shards: [] } });
-  expect(blindness('PRIMARY', refusing('MAXCLIENTS'))).toBeUndefined();
-  expect(blindness('PRIMARY', refusing('WRONGPASS'))).toBeDefined();
+  expect(findBlindnessReason('PRIMARY', refusing('MAXCLIENTS'))).toBeUndefined();
+  expect(findBlindnessReason('PRIMARY', refusing('WRONGPASS'))).toBeDefined();
 });
 
 test('the time of the last heartbeat that this Region wrote is remembered, also as a secondary', () => {

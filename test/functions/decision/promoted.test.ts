@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Intent } from '../../../functions/contract/journal.ts';
-import { isUndone, withTrueRoles } from '../../../functions/decision/promoted.ts';
-import { primaryIn } from '../../../functions/state/roles.ts';
+import { isPromotionReverted, withActualRoles } from '../../../functions/decision/promoted.ts';
+import { getReportedPrimary } from '../../../functions/state/roles.ts';
 import type { GroupView } from '../../../functions/views.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { ago, east, groupView, instant, now, west } from '../../support/sessions.ts';
@@ -30,17 +30,17 @@ test.each<[primary: string, what: string, intent: Intent | undefined, takesWrite
   [east, 'the group has a third member', called(), true, { ...threeView(east), status: 'modifying' }],
 ])(
   'the primary is %s, although the API reports us-east-1, if %s',
-  (...[primary, , noted, takesWrites, view = lagging]) => {
-    expect(primaryIn(withTrueRoles(answered(view), { intent: noted, takesWrites, now }))).toBe(primary);
+  (...[primary, , noted, acceptsWrites, view = lagging]) => {
+    expect(getReportedPrimary(withActualRoles(answered(view), { intent: noted, acceptsWrites, now }))).toBe(primary);
   },
 );
 
 test('a view that was not read stays unread', () => {
-  expect(withTrueRoles(failed('dark'), { intent: called(ahead), takesWrites: true, now })).toEqual(failed('dark'));
+  expect(withActualRoles(failed('dark'), { intent: called(ahead), acceptsWrites: true, now })).toEqual(failed('dark'));
 });
 
 test('a promotion counts as undone only if it was published ahead of the API and the change ended with the old primary', () => {
   const views = [groupView(east), lagging, groupView(west), undefined];
-  expect(views.map((view) => isUndone(view, called(ahead)))).toEqual([true, false, false, false]);
-  expect(isUndone(groupView(east), called())).toBe(false);
+  expect(views.map((view) => isPromotionReverted(view, called(ahead)))).toEqual([true, false, false, false]);
+  expect(isPromotionReverted(groupView(east), called())).toBe(false);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory, ShardMemory } from '../../../functions/contract/journal.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
-import { badSinceOf } from '../../../functions/decision/probe-history.ts';
-import { assessReplication, missingMs, quietWindowMs } from '../../../functions/decision/replication.ts';
+import { computeBadSince } from '../../../functions/decision/probe-history.ts';
+import { assessReplication, quietWindowMs, remainingPersistenceMs } from '../../../functions/decision/replication.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { justPromotable } from '../../support/evidence.ts';
 import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -95,9 +95,11 @@ test.each([
 
 test('an outage in which data was never seen to arrive only has to last for the persistence', () => {
   const dataArriving = { verdict: 'stopped', detail: 'd' } as const;
-  expect(missingMs({ ...justPromotable, dataArriving, badSince: ago(5) }, sessions, now)).toBe(15_000);
+  expect(remainingPersistenceMs({ ...justPromotable, dataArriving, badSince: ago(5) }, sessions, now)).toBe(15_000);
 });
 
 test('a series of failed checks does not require that the primary was ever reached', () => {
-  expect(badSinceOf(primaryLost({ probe: probeMemory({ primaryReachedAt: undefined }) }), undefined)).toBe(ago(50));
+  expect(computeBadSince(primaryLost({ probe: probeMemory({ primaryReachedAt: undefined }) }), undefined)).toBe(
+    ago(50),
+  );
 });

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { reportedLoss } from '../../../functions/decision/data-loss.ts';
-import { type Judged, play, type Story, troubles } from './true-world.ts';
+import { type AssessedLoss, faultKinds, play, type Story } from './true-world.ts';
 
-const spell = fc.record({
-  trouble: fc.constantFrom(...troubles),
+const faultPeriod = fc.record({
+  trouble: fc.constantFrom(...faultKinds),
   from: fc.nat(12).map((step) => step * 100),
   lasts: fc.constantFrom(15, 70, 200, 700, 3000),
 });
@@ -13,10 +13,10 @@ const stories: fc.Arbitrary<Story> = fc.record({
   shards: fc.constantFrom(1, 2),
   hasPath: fc.boolean(),
   goneAt: fc.integer({ min: 600, max: 1300 }),
-  spells: fc.array(spell, { maxLength: 5, size: 'max' }),
+  spells: fc.array(faultPeriod, { maxLength: 5, size: 'max' }),
 });
 
-const holds = (rule: (judged: Judged, story: Story) => boolean): void =>
+const holds = (rule: (judged: AssessedLoss, story: Story) => boolean): void =>
   fc.assert(
     fc.property(stories, (story) => expect(play(story).find((judged) => !rule(judged, story))).toBeUndefined()),
     { seed: Number(process.env.SEED ?? 42), numRuns: Number(process.env.RUNS ?? 400) },
@@ -50,7 +50,7 @@ test("the series of failed checks never begins before the primary's last respons
 test.each([true, false])(
   'a simple loss is reported to within two checks of the true loss, with a network path: %s',
   (hasPath) => {
-    const { evidence } = play({ profile: 'fast', shards: 2, hasPath, goneAt: 605, spells: [] }).at(-1) as Judged;
+    const { evidence } = play({ profile: 'fast', shards: 2, hasPath, goneAt: 605, spells: [] }).at(-1) as AssessedLoss;
     expect(reportedLoss(evidence)).toBeLessThanOrEqual(23_000);
     expect(evidence.target.lossBoundMs).toBe(3000);
   },

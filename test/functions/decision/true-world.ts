@@ -1,7 +1,7 @@
 import type { Datastore } from '../../../functions/contract/config.ts';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
-import type { ShardReading, TestWrite, TouchAnswer } from '../../../functions/contract/touch.ts';
+import type { ShardReading, TestWrite, TouchResponse } from '../../../functions/contract/touch.ts';
 import { assess } from '../../../functions/decision/assess.ts';
 import { rememberPrimaryApi } from '../../../functions/decision/data-loss.ts';
 import { probeIntervalMs } from '../../../functions/decision/heartbeat.ts';
@@ -10,7 +10,7 @@ import { answered, failed, primaryLost, witnessAnswer } from '../../support/read
 import { east, groupView, memberView, now, sessions, west } from '../../support/sessions.ts';
 
 /** The temporary faults. `lag` and `shardCutOff` affect only the last shard. */
-export const troubles = [
+export const faultKinds = [
   'lag',
   'linkBroken',
   'shardCutOff',
@@ -34,14 +34,14 @@ export interface Story {
   readonly hasPath: boolean;
   readonly goneAt: number;
   readonly spells: readonly {
-    readonly trouble: (typeof troubles)[number];
+    readonly trouble: (typeof faultKinds)[number];
     readonly from: number;
     readonly lasts: number;
   }[];
 }
 
 /** A run's assessment after the loss, together with the ground truth. Times are in milliseconds. */
-export interface Judged {
+export interface AssessedLoss {
   readonly evidence: Evidence;
   readonly trueLossMs: number;
   /** The last time that a check got a response from the primary. */
@@ -56,7 +56,7 @@ const msOf = (second: number): number => now + second * 1000;
  * Runs a story through `Probe` and `Reconcile`. After each check that follows the loss, assesses the evidence as a run
  * would.
  */
-export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): Judged[] => {
+export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): AssessedLoss[] => {
   const network = {
     ...sessions.network,
     [west]: { ...sessions.network[west], reachesOthers: hasPath, control: undefined },
@@ -70,7 +70,7 @@ export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): Judge
   const beats = [-calmSeconds];
   /** For each shard: the second up to which the primary's writes have arrived. */
   const arrived: number[] = Array(shards).fill(-calmSeconds);
-  const judged: Judged[] = [];
+  const judged: AssessedLoss[] = [];
   let [probe, primaryApiSeenAt, lastSignAt, stream] = [
     undefined as ProbeMemory | undefined,
     undefined as number | undefined,
@@ -114,7 +114,7 @@ export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): Judge
       ? { reach: 'unreachable' as const, shards: [] }
       : { reach: 'alive' as const, shards: arrived.map(readShard) };
     const at = msOf(second);
-    const seen: TouchAnswer = { seenAt: at, local, ...(!is('noWriteTried') && { remote: testWrite() }) };
+    const seen: TouchResponse = { seenAt: at, local, ...(!is('noWriteTried') && { remote: testWrite() }) };
     const answer = is('touchCacheFails') ? undefined : seen;
 
     if (!is('noChecks')) {

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import {
-  type Asked,
   combination,
   combinations,
   decideFor,
   evidenceOf,
+  type Initiator,
   type Sources,
   sourceNames,
   values,
@@ -29,8 +29,8 @@ test('a sample of the truth table is decided according to the rules and covers e
   const { wrong, counts } = walk([...near.values(), ...combinations(0, 4001)]);
   expect(wrong).toEqual([]);
   const automatic = ['ask', 'hold', 'promote', 'wait'].map((action) => `automatic ${action}`);
-  const byPeople = ['adopt', 'ask', 'hold', 'promote', 'wait'].map((action) => `by people ${action}`);
-  expect(Object.keys(counts).sort()).toEqual([...automatic, ...byPeople]);
+  const byOperator = ['adopt', 'ask', 'hold', 'promote', 'wait'].map((action) => `by people ${action}`);
+  expect(Object.keys(counts).sort()).toEqual([...automatic, ...byOperator]);
 });
 
 test('N1 to N3: an automatic promotion needs stopped data, and no other single source is sufficient or necessary', () => {
@@ -78,7 +78,7 @@ const less: { readonly [Source in keyof Sources]?: Readonly<Record<string, reado
 };
 
 test('N3: missing evidence never turns another decision into a promotion', () => {
-  const asking: readonly Asked[] = ['automatic', [], ['TooFewConfirmations'], ['DataUnknown']];
+  const asking: readonly Initiator[] = ['automatic', [], ['TooFewConfirmations'], ['DataUnknown']];
   const promotes = (sources: Sources): boolean[] =>
     decideFor(sources, asking).map(({ action }) => action === 'promote');
   const turned = sample.flatMap((sources) => {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { highestCounter } from '../../../functions/contract/epoch.ts';
 import { planCalls } from '../../../functions/failover/dry-run.ts';
-import type { PlannedDns } from '../../../functions/publication/cannot-follow.ts';
+import type { PlannedDns } from '../../../functions/publication/dns-blockers.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf, shardLook } from '../../support/readings.ts';
 import { east, endpointOf, groupView, memberView, sessions, west } from '../../support/sessions.ts';

@@ -6,7 +6,7 @@ import type { Fence } from '../../../functions/contract/fence.ts';
 import { FailoverRequest, guards } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { decide } from '../../../functions/decision/decide.ts';
-import { outcomeOf } from '../../../functions/failover/outcome.ts';
+import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
 import { overrideLosesData } from '../../../functions/failover/override.ts';
 import { assessmentOf, confirmation, justPromotable, policy } from '../../support/evidence.ts';
 import { aFence } from '../../support/fence.ts';
@@ -15,7 +15,7 @@ import { aRun } from '../../support/run.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
 const tell = (parts: Partial<RunState> = {}) =>
-  outcomeOf({ run: aRun(), ...parts }, { region: west, closedAt: instant(now) });
+  buildRunOutcome({ run: aRun(), ...parts }, { region: west, closedAt: instant(now) });
 const epoch = { counter: 2, region: west };
 const requested = {
   outcome: 'requested',

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { PromotionObservation } from '../../../functions/failover/promotion-status.ts';
-import { promotionProgress, whyOver } from '../../../functions/failover/promotion-status.ts';
+import { findWaitFailure, promotionProgress } from '../../../functions/failover/promotion-status.ts';
 import type { GroupView } from '../../../functions/ports.ts';
 import { answered, failed, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, aloneView, east, groupView, instant, memberView, now, outside, west } from '../../support/sessions.ts';
@@ -79,7 +79,7 @@ test.each<[state: string, what: string, parts: Partial<PromotionObservation>, mo
   expect(promotionProgress({ ...look, readAt: now, ...parts })).toEqual({ state, detail: expect.any(String), ...more });
 });
 
-type Waiting = Parameters<typeof whyOver>[0];
+type Waiting = Parameters<typeof findWaitFailure>[0];
 const refused = { Error: 'InvalidGlobalReplicationGroupStateFault', Cause: 'it is modifying' };
 const lost = { Error: 'TimeoutError' };
 const called = (secondsAgo: number, parts: object = {}) => ({
@@ -134,7 +134,7 @@ test.each<[name: string | undefined, what: string, parts: Partial<Waiting>]>([
 ])('waiting for a promotion ends with %s: %s', (name, _, parts) => {
   const progress = { state: 'pending' as const, detail: 'the primary is us-east-1' };
   const waiting = { state: {}, ...called(1), progress, group: answered(groupView(east)), now: new Date(now) };
-  expect(whyOver({ ...waiting, limitMs: 300_000, ...parts })?.name).toBe(name);
+  expect(findWaitFailure({ ...waiting, limitMs: 300_000, ...parts })?.name).toBe(name);
 });
 
 test.each([undefined, { Error: 'ThrottlingException' }])(
@@ -142,6 +142,8 @@ test.each([undefined, { Error: 'ThrottlingException' }])(
   (promotionError) => {
     const waiting = { ...asBefore, state: { promotionError }, intent: intent(2, { refusedAt: instant(now) }) };
     const progress = { state: 'pending', detail: 'd' } as const;
-    expect(whyOver({ ...waiting, progress, now: new Date(now), limitMs: 300_000 })?.name).toBe('PromotionThrottled');
+    expect(findWaitFailure({ ...waiting, progress, now: new Date(now), limitMs: 300_000 })?.name).toBe(
+      'PromotionThrottled',
+    );
   },
 );

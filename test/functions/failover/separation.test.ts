@@ -3,7 +3,7 @@ import { AnotherRegionPromoted, PromotionRefused, PromotionTimedOut } from '../.
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
-import { mayAskForSeparation, separationDoubt } from '../../../functions/failover/separation.ts';
+import { findSeparationBlocker, mayRequestSeparation } from '../../../functions/failover/separation.ts';
 import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { assessmentOf, confirmation, justPromotable } from '../../support/evidence.ts';
@@ -28,7 +28,7 @@ const answering: RunState = {
   assessment: assessmentOf({ confirmations: [confirmation('primaryApi', 'up')] }),
 };
 
-test.each<[asked: boolean, where: string, change: Partial<Parameters<typeof mayAskForSeparation>[0]>]>([
+test.each<[asked: boolean, where: string, change: Partial<Parameters<typeof mayRequestSeparation>[0]>]>([
   [true, 'the promotion was late', { state: answering }],
   [true, 'the promotion was rejected, and the primary Region is unreachable', { failure: refused }],
   [false, 'the promotion was rejected, and the primary Region responds', { failure: refused, state: answering }],
@@ -49,7 +49,7 @@ test.each<[asked: boolean, where: string, change: Partial<Parameters<typeof mayA
   [false, "this Region's API is not responding", { group: failed('dark') }],
 ])('approval for a separation is requested: %s, if %s', (asked, _, change) => {
   const open = { failure, state, intent: intent(2), datastore, group: answered(stuck) };
-  expect(mayAskForSeparation({ ...open, ...change })).toBe(asked);
+  expect(mayRequestSeparation({ ...open, ...change })).toBe(asked);
 });
 
 interface Facts {
@@ -59,7 +59,7 @@ interface Facts {
 }
 /** Returns the reason why an approved separation is not called, or undefined if it is called. */
 const doubt = ({ observation, evidence, failure }: Facts, override: Guard[] = []): string | undefined =>
-  separationDoubt(
+  findSeparationBlocker(
     primaryLost({ datastore, ...observation }),
     { ...justPromotable, highestEpoch: intent(2).epoch, override, ...evidence },
     { intent: intent(2), failure },
@@ -129,5 +129,5 @@ test.each([
   [false, 'AccessDenied'],
 ])('approval for a separation is requested: %s, after the error %s', (isAsked, name) => {
   const facts = { failure: refused, intent: intent(2), datastore, group: answered(groupView(east)) };
-  expect(mayAskForSeparation({ ...facts, state: { ...state, promotionError: { Error: name } } })).toBe(isAsked);
+  expect(mayRequestSeparation({ ...facts, state: { ...state, promotionError: { Error: name } } })).toBe(isAsked);
 });

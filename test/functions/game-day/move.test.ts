@@ -1,14 +1,14 @@
 import { expect, test } from '@jest/globals';
-import type { Move } from '../../../functions/contract/game-day.ts';
+import type { GameDayMove } from '../../../functions/contract/game-day.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
-import { moveOf } from '../../../functions/game-day/move.ts';
-import type { InForce } from '../../../functions/state/automation-switch.ts';
+import { evaluateMove } from '../../../functions/game-day/move.ts';
+import type { EffectiveAutomation } from '../../../functions/state/automation-switch.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { ago, instant, now } from '../../support/sessions.ts';
 
 const changingFor = (seconds: number) => ({ attempt: 80, changing: { attempts: 79, since: instant(ago(seconds)) } });
 
-test.each<[isOver: boolean, guard: Guard, before: Partial<Move>, switchNow: InForce['automation']]>([
+test.each<[isOver: boolean, guard: Guard, before: Partial<GameDayMove>, switchNow: EffectiveAutomation['automation']]>([
   [false, 'LagTooHigh', { attempt: 4 }, 'auto'],
   [true, 'LagTooHigh', { attempt: 5 }, 'auto'],
   [true, 'OutageInProgress', {}, 'auto'],
@@ -30,7 +30,7 @@ test.each<[isOver: boolean, guard: Guard, before: Partial<Move>, switchNow: InFo
   (isOver, guard, parts, automation) => {
     const held = { outcome: 'held' as const, objections: [{ guard, reason: 'any words' }], closedAt: instant(now) };
     const before = { execution: 'arn', attempt: 1, isOver: false, ...parts };
-    expect(moveOf(held, { before, automation })).toMatchObject({ isOver, isMoved: false });
+    expect(evaluateMove(held, { before, automation })).toMatchObject({ isOver, isMoved: false });
   },
 );
 
@@ -43,6 +43,6 @@ test('a failback held by AlreadyPrimary is retried only while the other Region s
   const objections = [{ guard: 'AlreadyPrimary' as const, reason: 'it is' }];
   const output = { outcome: 'held' as const, objections, closedAt: '2026-11-23T12:00:00.000Z' };
   const before = { execution: 'a-run', attempt: 1, isOver: false };
-  const isOver = (isUnmoved: boolean) => moveOf(output, { before, automation: 'auto', isUnmoved }).isOver;
+  const isOver = (isUnmoved: boolean) => evaluateMove(output, { before, automation: 'auto', isUnmoved }).isOver;
   expect([isOver(true), isOver(false)]).toEqual([false, true]);
 });

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 import type { Datastore } from '../../../functions/contract/config.ts';
-import type { GameDayState, HeldOutage, Move } from '../../../functions/contract/game-day.ts';
-import { outcomeOf } from '../../../functions/failover/outcome.ts';
-import { moveOfOutage } from '../../../functions/game-day/outage.ts';
+import type { GameDayMove, GameDayState, HeldOutage } from '../../../functions/contract/game-day.ts';
+import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
+import { getOutageResult } from '../../../functions/game-day/outage.ts';
 import { outageBeginsPage } from '../../../functions/game-day/outage-pages.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
-import { reportOf, type VerdictFacts } from '../../../functions/game-day/verdict.ts';
+import { buildGameDayReport, type VerdictFacts } from '../../../functions/game-day/verdict.ts';
 import { gameDayLines } from '../../../functions/paging/lead/game-day.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { assessmentOf } from '../../support/evidence.ts';
@@ -29,11 +29,11 @@ const judged = (state: Omit<GameDayState, 'day'>, facts: Partial<VerdictFacts> =
     primary: east,
     closedAt: at(500),
   };
-  const report = reportOf({ day, ...state }, { ...usual, ...facts });
+  const report = buildGameDayReport({ day, ...state }, { ...usual, ...facts });
   const page = gameDayPage({ report, state: { day, ...state }, region: west });
   return { report, page, ...messageOf(page) };
 };
-const passed = { movedAway: moveOfOutage(promoted()), ...homeAgain };
+const passed = { movedAway: getOutageResult(promoted()), ...homeAgain };
 
 test('the verdict has the duration of each phase, and its criterion excludes persistence and approval time', () => {
   const { report, body } = judged(passed);
@@ -43,9 +43,9 @@ test('the verdict has the duration of each phase, and its criterion excludes per
 });
 
 test('without an approval request or a recorded start, the whole outage counts', () => {
-  const movedAway = moveOfOutage(promoted({ askedAt: undefined, detectedAt: undefined }));
+  const movedAway = getOutageResult(promoted({ askedAt: undefined, detectedAt: undefined }));
   expect(judged({ ...passed, movedAway }).report.criteria[0]?.value).toBe('181 s');
-  const early = moveOfOutage(promoted({ askedAt: undefined, detectedAt: at(-1) }));
+  const early = getOutageResult(promoted({ askedAt: undefined, detectedAt: at(-1) }));
   expect(judged({ ...passed, movedAway: early }).body).toContain('Outage: detected 0 s, decided 140 s, promoted 40 s');
 });
 
@@ -61,7 +61,7 @@ test.each<[string, Partial<VerdictFacts>, boolean]>([
   ]);
 });
 
-const givenUp = (end: NonNullable<Move['end']>, secondary = {}): HeldOutage =>
+const givenUp = (end: NonNullable<GameDayMove['end']>, secondary = {}): HeldOutage =>
   heldAt(30, { givenUp: { end, detail: 'the cause' }, secondary });
 
 test.each<[HeldOutage, boolean, RegExp, boolean]>([
@@ -94,7 +94,7 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
 ])(
   'an outage that does not reach the soak fails, and opens an incident unless everything is healthy: %#',
   (held, isServed, text, wakes) => {
-    const { report, page, subject, body } = judged({ movedAway: { ...moveOfOutage(held), isServed } });
+    const { report, page, subject, body } = judged({ movedAway: { ...getOutageResult(held), isServed } });
     expect(`${subject}\n${body}`).toMatch(text);
     expect([report.verdict, report.criteria, page.wakes]).toEqual(['failed', [], wakes]);
   },
@@ -130,7 +130,7 @@ test('other pages name the game day while it pauses writes, and for three minute
 test("declining during a game day's pause does not lead to an offer to fail over", () => {
   const offers = (error: string, isGameDay: boolean) => {
     const state = { run: aRun(), assessment: assessmentOf({}, 'ask'), unapproved: { Error: error } };
-    const outcome = outcomeOf(state, { region: west, closedAt: at(99) });
+    const outcome = buildRunOutcome(state, { region: west, closedAt: at(99) });
     return outcomePage({ outcome, state, availability: { state: 'unserved', detail: 'd' }, isGameDay }).requests
       ?.length;
   };

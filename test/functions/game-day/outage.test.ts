@@ -5,16 +5,16 @@ import type { Incident } from '../../../functions/contract/journal.ts';
 import { Policy } from '../../../functions/contract/policy.ts';
 import {
   afterDrain,
-  afterPlug,
-  afterReading,
-  afterSecondary,
+  applyPlugResult,
+  applyReading,
+  applySecondaryResponse,
+  findHoldFailure,
+  getOutageResult,
   isDrained,
   isPromotionOver,
-  moveOfOutage,
   needsRenewal,
   type SecondaryAct,
   secondaryAct,
-  whyNotHeld,
 } from '../../../functions/game-day/outage.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { at, call, changes, execution, heldAt, ms, promoted, published } from './an-outage.ts';
@@ -31,12 +31,12 @@ test.each([
   [says(), 'a shard is not responding'],
   [failed('dark'), 'could not be paused'],
 ])('the secondary counts as paused only if every shard confirms it: %#', (result, why) => {
-  expect(whyNotHeld(result, 1)).toEqual(why && expect.stringContaining(why));
+  expect(findHoldFailure(result, 1)).toEqual(why && expect.stringContaining(why));
 });
 
 const plugged = { role: 'master', process: 'p', changes: { ...changes, count: 9 }, changesBefore: changes } as const;
-const plug = (result: Parameters<typeof afterPlug>[1]) =>
-  afterPlug(heldAt(0).fence, result, { now: new Date(ms(1)), until: ms(16) });
+const plug = (result: Parameters<typeof applyPlugResult>[1]) =>
+  applyPlugResult(heldAt(0).fence, result, { now: new Date(ms(1)), until: ms(16) });
 
 test('the count after the plug replaces that of the fence, however much the engine has added', () => {
   expect(plug(says(plugged))).toEqual({ ...heldAt(1).fence, changes: { 0: plugged.changes } });
@@ -59,7 +59,7 @@ test('the pause is renewed until both roles have changed, but is not renewed lon
 
 const read = (held: HeldOutage, seconds: number, noted: object = {}, automation: 'approve' | 'off' = 'approve') => {
   const incident = { datastore: 'sessions', ...noted } as Incident;
-  return afterReading(held, { incident, automation, limitSeconds: 300, now: ms(seconds) });
+  return applyReading(held, { incident, automation, limitSeconds: 300, now: ms(seconds) });
 };
 const intent = { kind: 'promote', owner: `${execution}#1`, epoch: call.epoch, calledAt: call.calledAt };
 const approval = { askedAt: at(131) };
@@ -102,7 +102,7 @@ test('the times come from the journal, which need not answer in every round', ()
   const done = { ...intent, aheadAt: published.writableAt, publishedAt: published.publishedAt };
   const held = read(heldAt(182), 182, { intent: done, approval, outage: { since: at(9) } });
   expect(held).toMatchObject({ detectedAt: at(9), askedAt: at(131), call: published });
-  expect(afterReading(held, { incident: undefined, automation: undefined, limitSeconds: 300, now: ms(184) })).toEqual(
+  expect(applyReading(held, { incident: undefined, automation: undefined, limitSeconds: 300, now: ms(184) })).toEqual(
     held,
   );
 });
@@ -124,7 +124,7 @@ test.each<[SecondaryAct, HeldOutage, number]>([
 });
 
 const after = (held: HeldOutage, act: SecondaryAct, result: ReturnType<typeof says>, seconds: number) =>
-  afterSecondary(held, { act, result, now: ms(seconds) });
+  applySecondaryResponse(held, { act, result, now: ms(seconds) });
 
 test("the secondary's pause ends 5 s before the primary's, or with a release that every shard confirms", () => {
   const held = heldAt(20, { secondary: { pausedUntil: ms(28) } });
@@ -211,5 +211,5 @@ test.each<[HeldOutage, string, { isMoved: boolean; isLossless: boolean }]>([
   [heldAt(170, { givenUp: declined }), 'Declined', { isMoved: false, isLossless: false }],
   [heldAt(170, { ...caughtUp, fence: { broken: 'it restarted' } }), 'Declined', { isMoved: false, isLossless: false }],
 ])('the game day reports that no write was lost, and fails back, only if that is proven: %#', (held, end, proven) => {
-  expect(moveOfOutage(held)).toMatchObject({ isOver: true, end, ...proven });
+  expect(getOutageResult(held)).toMatchObject({ isOver: true, end, ...proven });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { alarmAfterMove, movedOnTo } from '../../../functions/game-day/soak.ts';
+import { alarmAfterMove, findLaterPrimary } from '../../../functions/game-day/soak.ts';
 import type { AlarmView } from '../../../functions/ports.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { ago, east, metricAlarm, now, outside, west } from '../../support/sessions.ts';
@@ -35,5 +35,5 @@ test.each([
 
 test('only a parameter that points to another Region ends the soak', () => {
   const parameters = [{ primaryRegion: east }, { primaryRegion: west }, undefined];
-  expect(parameters.map((each) => movedOnTo({ away: west }, each))).toEqual([east, undefined, undefined]);
+  expect(parameters.map((each) => findLaterPrimary({ away: west }, each))).toEqual([east, undefined, undefined]);
 });

@@ -1,17 +1,17 @@
 import { expect, test } from '@jest/globals';
 import type { GameDayState } from '../../../functions/contract/game-day.ts';
-import { rehearsed } from '../../../functions/contract/game-day-setup.ts';
-import { moveOf } from '../../../functions/game-day/move.ts';
+import { rehearsalKeys } from '../../../functions/contract/game-day-setup.ts';
+import { evaluateMove } from '../../../functions/game-day/move.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
-import { rehearsalsPassed, reportOf } from '../../../functions/game-day/verdict.ts';
+import { buildGameDayReport, rehearsalsPassed } from '../../../functions/game-day/verdict.ts';
 import { composed } from '../../support/printed.ts';
 import { ago, config, east, instant, now, west } from '../../support/sessions.ts';
 
 const run = 'arn:aws:states:us-west-2:111122223333:execution:failover:a-run';
 const lossless = { outcome: 'lossless', rtoMs: 40_000, reason: 'all is here' } as const;
 const firstRun = { before: { execution: run, attempt: 1, isOver: false }, automation: 'auto' } as const;
-const moved = moveOf(lossless, firstRun);
-const degraded = moveOf({ ...lossless, degraded: ['the DNS record was not changed'] }, firstRun);
+const moved = evaluateMove(lossless, firstRun);
+const degraded = evaluateMove({ ...lossless, degraded: ['the DNS record was not changed'] }, firstRun);
 const passed = {
   day: {
     datastore: 'sessions',
@@ -26,7 +26,7 @@ const passed = {
   movedHome: moved,
 } as unknown as GameDayState;
 const reported = (state: Partial<GameDayState>, primary = east) =>
-  reportOf(
+  buildGameDayReport(
     { ...passed, ...state },
     { criteria: { outage: 60 }, policy: { persistence: 120, cooldown: 3600 }, primary, closedAt: instant(now) },
   );
@@ -68,7 +68,7 @@ test('the page for a game day that ended in the other Region reports what blocke
 });
 
 test('the page for a failed game day does not deny that the primary may have moved', () => {
-  const movedAway = moveOf(undefined, firstRun);
+  const movedAway = evaluateMove(undefined, firstRun);
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
   const { line, facts } = composed(gameDayPage({ report: reported(state, west), state, region: west }), config);
   expect(line).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
@@ -160,8 +160,8 @@ test('the game day page lists the steps that a move did not complete, and opens 
 });
 
 test.each<[verdict: string, what: string, state: Partial<GameDayState>, shown: string[]]>([
-  ['passed', 'met every criterion', {}, [rehearsed.gameDay, rehearsed.alarm]],
-  ['failed', 'raised a client alarm', { soak: alarmed }, [rehearsed.alarm]],
+  ['passed', 'met every criterion', {}, [rehearsalKeys.gameDay, rehearsalKeys.alarm]],
+  ['failed', 'raised a client alarm', { soak: alarmed }, [rehearsalKeys.alarm]],
   ['held', 'did not begin', { day: { ...passed.day, held: 'why' }, alarm: undefined }, []],
   ['planned', 'is a dry run', { day: { ...passed.day, dryRun: true, requestedBy: 'ada' }, alarm: undefined }, []],
 ])('a game day is %s if it %s, and counts only for what it showed', (verdict, _, state, shown) => {

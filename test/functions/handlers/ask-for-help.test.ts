@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import * as catalogue from '../../../functions/contract/errors.ts';
-import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
+import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
 import { askForHelp } from '../../../functions/handlers/ask-for-help.ts';
 import { assessHealth } from '../../../functions/handlers/assess-health.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
@@ -170,8 +170,8 @@ test.each([
 ])('a run that failed withdraws %s', async (_, owner, expiresAt) => {
   const it = stage();
   const state = holding(it);
-  const asked = promotionProposed('sessions', assessmentOf());
-  const approval = requestOf(asked, { owner: arnOf(owner), now: new Date(now), seconds: 900 });
+  const asked = proposePromotion('sessions', assessmentOf());
+  const approval = buildApprovalRequest(asked, { owner: arnOf(owner), now: new Date(now), seconds: 900 });
   setIncident(it.ports.journal.incidents, { approval });
   await ask(it, state);
   expect(incidentOf(it)?.approval?.expiresAt).toBe(instant(expiresAt));

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import type { Run } from '../../../functions/contract/execution.ts';
 import { FailoverRequest } from '../../../functions/contract/request.ts';
-import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
+import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
 import { assessHealth } from '../../../functions/handlers/assess-health.ts';
 import { observeOutage } from '../../../functions/health/io/gather.ts';
-import { datastoreOf } from '../../../functions/state/observation.ts';
+import { getDatastore } from '../../../functions/state/observation.ts';
 import { pageOf } from '../../docs/markdown.ts';
 import type { Stage } from '../../support/ports.ts';
 import { endpointParameter, record, stage } from '../../support/ports.ts';
@@ -136,8 +136,8 @@ test('AssessHealth fails without the journal', async () => {
 test('after a decline, the same approval is not requested again immediately, and the evidence is logged', async () => {
   const it = stage();
   turnSwitch('{"automation": "approve", "reason": "a drill", "by": "ada"}')(it);
-  const asks = promotionProposed('sessions', await assess(it));
-  const request = requestOf(asks, { owner: arnOf('run-0'), now: new Date(now), seconds: 900 });
+  const asks = proposePromotion('sessions', await assess(it));
+  const request = buildApprovalRequest(asks, { owner: arnOf('run-0'), now: new Date(now), seconds: 900 });
   setIncident(it.ports.journal.incidents, {
     approval: { ...request, declinedAt: instant(now) },
     claim: claimBy(arnOf('run-1')),
@@ -176,7 +176,7 @@ test.each<[next: string, who: string, home: string, asked: Partial<Run>]>([
   const it = stage();
   const { config } = it.settings;
   const gameDays = { home, soak: 10, criteria: { outage: 120 } };
-  const sessions = { ...datastoreOf(config, 'sessions'), preference: [east, west], gameDays };
+  const sessions = { ...getDatastore(config, 'sessions'), preference: [east, west], gameDays };
   const settings = { ...it.settings, config: { ...config, datastores: { sessions } } };
   really({ dark: new Set() })(it);
   fails('records.read')(it);

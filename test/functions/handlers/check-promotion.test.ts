@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Asked } from '../../../functions/contract/approval.ts';
+import type { ApprovalTerms } from '../../../functions/contract/approval.ts';
 import { withCode } from '../../../functions/contract/error-code.ts';
 import type { FaultCode } from '../../../functions/contract/evidence.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
@@ -133,7 +133,7 @@ test('a late promotion requests approval for a separation once, if the policy al
   isModifying(it);
   expect(await check(it)).toMatchObject({ done: false, lastResort: true, failure: 'PromotionTimedOut' });
   const separationError = errorOf('ApprovalDeclined', 'we wait for AWS');
-  const asked: Asked = {
+  const asked: ApprovalTerms = {
     action: 'separate',
     datastore: 'sessions',
     target: west,

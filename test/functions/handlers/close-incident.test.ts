@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { RunState } from '../../../functions/contract/run-state.ts';
-import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
+import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
 import { closeIncident } from '../../../functions/handlers/close-incident.ts';
 import { state as moved } from '../../report/a-source.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
@@ -59,8 +59,8 @@ test.each([
 ])('after %s, the request in the journal was declined at %s', async (name, expected) => {
   const it = stage();
   const state = holding(it, aRun(), { ...held, unapproved: { Error: name, Cause: 'no' } });
-  const asked = promotionProposed('sessions', held.assessment);
-  const request = requestOf(asked, { owner: aRun().execution.id, now: new Date(now), seconds: 900 });
+  const asked = proposePromotion('sessions', held.assessment);
+  const request = buildApprovalRequest(asked, { owner: aRun().execution.id, now: new Date(now), seconds: 900 });
   setIncident(it.ports.journal.incidents, { approval: request });
   await close(it, state);
   expect(incidentOf(it)?.approval?.declinedAt).toBe(expected);
@@ -72,8 +72,8 @@ test.each([
 ])('a run that %s withdraws its approval request', async (_, ended) => {
   const it = stage();
   const state = holding(it, aRun(), { ...held, ...ended });
-  const asked = promotionProposed('sessions', held.assessment);
-  const approval = requestOf(asked, { owner: aRun().execution.id, now: new Date(now), seconds: 900 });
+  const asked = proposePromotion('sessions', held.assessment);
+  const approval = buildApprovalRequest(asked, { owner: aRun().execution.id, now: new Date(now), seconds: 900 });
   setIncident(it.ports.journal.incidents, { approval });
   await close(it, state);
   expect(incidentOf(it)?.approval?.expiresAt).toBe(instant(now));
@@ -86,8 +86,8 @@ test.each([
 ])('a held manual run returns the claim to a run whose approval request %s', async (_, owner, seconds, expected) => {
   const it = stage();
   const state = holding(it, aRun({ trigger: 'manual' }), held);
-  const asked = promotionProposed('sessions', held.assessment);
-  const approval = requestOf(asked, { owner: arnOf(owner), now: new Date(now), seconds });
+  const asked = proposePromotion('sessions', held.assessment);
+  const approval = buildApprovalRequest(asked, { owner: arnOf(owner), now: new Date(now), seconds });
   setIncident(it.ports.journal.incidents, { approval });
   await close(it, state);
   expect(incidentOf(it)?.claim?.owner).toBe(expected);
@@ -118,7 +118,7 @@ test('the page about a promotion has the command that ends the cooldown in the o
   const state: RunState = {
     ...holding(it),
     assessment: assessmentOf(),
-    approval: { ...promotionProposed('sessions', assessmentOf()), approvedBy: 'grace' },
+    approval: { ...proposePromotion('sessions', assessmentOf()), approvedBy: 'grace' },
     promotion: { outcome: 'requested', epoch, from: 'us-east-1', calledAt: promotedAt, evidenceReadAt: promotedAt },
     check: { done: true, epoch, detail: 'd' },
     publication: [{ record: recordOf(west, 2, { promotedAt }), version: 2, nudged: [] }, { outcome: 'changed' }],

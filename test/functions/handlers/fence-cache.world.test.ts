@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, expect, test } from '@jest/globals';
 import type { FenceRequest } from '../../../functions/contract/fence.ts';
-import { FenceAnswer } from '../../../functions/contract/fence.ts';
+import { FenceResponse } from '../../../functions/contract/fence.ts';
 import { fenceCacheStep } from '../../../functions/handlers/fence-cache.ts';
 import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -35,7 +35,7 @@ const fence = async (
   const { world } = aWorld();
   const until = world.clock.now().getTime() + leaseMs;
   const request = { datastore: 'sessions', target: targetAt(port), act, mark, until, ...(count && { count }) };
-  const { shards, detail } = FenceAnswer.parse(
+  const { shards, detail } = FenceResponse.parse(
     await fenceCacheStep.inWorld(world)(request, { awsRequestId: 'request-1' }),
   );
   return { ...shards[0], detail };

@@ -1,14 +1,14 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
 import { slotsOf } from '../../../bench/shards/one-server.ts';
-import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { assessTestWrite } from '../../../functions/decision/confirmations.ts';
 import { fenceCacheStep } from '../../../functions/handlers/fence-cache.ts';
 import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import { functionMemoryFor, lacksMemory } from '../../../functions/readiness/function-memory.ts';
-import { within } from '../../../functions/redis/within.ts';
-import { untriedWrites } from '../../../functions/state/own-region.ts';
+import { within } from '../../../functions/redis/timeout.ts';
+import { findUntestedReason } from '../../../functions/state/local-region.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
 import { aWorld } from '../a-world.ts';
 
@@ -49,15 +49,15 @@ const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) =>
     }
   };
   const world = { ...aWorld().world, network, clock: { now: () => new Date(seen.now), sleep } };
-  const touch = async (remote: string): Promise<TouchAnswer> => {
+  const touch = async (remote: string): Promise<TouchResponse> => {
     const local = { target: at('here'), beat: false, canary: true };
     const request = { datastore: 'sessions', local, remote: { target: at(remote) } };
-    return (await touchCacheStep.inWorld(world)(request, { awsRequestId: 'r' })) as TouchAnswer;
+    return (await touchCacheStep.inWorld(world)(request, { awsRequestId: 'r' })) as TouchResponse;
   };
   return { seen, world, touch };
 };
 
-const written = ({ local }: TouchAnswer) => local?.shards.filter(({ wrote }) => wrote).length;
+const written = ({ local }: TouchResponse) => local?.shards.filter(({ wrote }) => wrote).length;
 
 test('500 shards are read with few concurrent connections, even though this takes longer than the response timeout', async () => {
   const { seen, touch } = slowFunction({ shards: 500, costMs: 3 });
@@ -80,7 +80,7 @@ test('a function that is too slow keeps the shards that answered, names the reme
   const seen = primaryLost({ touch: answered(answer) });
   const ownReach = assessTestWrite(seen);
   expect([ownReach.verdict, ownReach.code]).toEqual(['up', undefined]);
-  expect(untriedWrites(seen)).toContain('functionMemory');
+  expect(findUntestedReason(seen)).toContain('functionMemory');
 });
 
 test('a fence that is too slow keeps the shards that it reached, and mentions the remedy', async () => {

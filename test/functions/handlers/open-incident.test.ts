@@ -9,12 +9,12 @@ import { intent } from '../../support/standing.ts';
 const open = ({ ports, settings }: Stage, request: unknown, name = 'run-1') =>
   openIncident(ports, settings)({ request, execution: executionOf(name) });
 const byAlarm = { datastore: 'sessions', requestedBy: 'alarm' };
-const byPerson = { datastore: 'sessions' };
+const byOperator = { datastore: 'sessions' };
 const other = arnOf('other');
 
 test('a request with only the name of a datastore starts a manual failover and claims the datastore', async () => {
   const it = stage();
-  expect(await open(it, byPerson)).toEqual({
+  expect(await open(it, byOperator)).toEqual({
     datastore: 'sessions',
     mode: 'failover',
     trigger: 'manual',
@@ -84,9 +84,9 @@ type Ending = ReturnType<typeof endedAt> | undefined;
 const endedAt = (seconds: number) => ({ state: 'ended' as const, at: new Date(ago(seconds)) });
 test.each<[claim: string, what: string, request: object, yielding: boolean, ending: Ending]>([
   ['refused', 'it is in progress', byAlarm, false, undefined],
-  ['refused', 'it is in progress, and an operator starts a run', byPerson, false, undefined],
+  ['refused', 'it is in progress, and an operator starts a run', byOperator, false, undefined],
   ['contended', 'it is waiting, and an alarm starts a run', byAlarm, true, undefined],
-  ['held', 'it is waiting, and an operator starts a run', byPerson, true, undefined],
+  ['held', 'it is waiting, and an operator starts a run', byOperator, true, undefined],
   ['held', 'it ended 61 s ago', byAlarm, false, endedAt(61)],
 ])('the claim is %s if another run has it and %s', async (claim, _, request, yielding, ending) => {
   const it = stage();
@@ -101,30 +101,30 @@ const automatic = arnOf('sessions-20261123T080621566Z-r3');
 test('a manual run waits for the first assessment of an automatic run, which may stop without a page', async () => {
   const it = stage();
   claimedBy(automatic, { since: instant(ago(29)) })(it);
-  await expect(open(it, byPerson)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
+  await expect(open(it, byOperator)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
   expect(await open(it, byAlarm)).toMatchObject({ claim: 'refused' });
   it.reality.now += 1000;
-  expect(await open(it, byPerson)).toMatchObject({ claim: 'refused' });
+  expect(await open(it, byOperator)).toMatchObject({ claim: 'refused' });
 
   const late = stage();
   late.hooks.before('journal.claim', () => claimedBy(automatic, { since: instant(now) })(late));
-  await expect(open(late, byPerson)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
+  await expect(open(late, byOperator)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
 });
 
 test('a manual run does not wait for an automatic run that has called its promotion', async () => {
   const it = stage();
   const claim = { owner: automatic, since: instant(now), yielding: false };
   setIncident(it.ports.journal.incidents, { claim, intent: intent(2, { owner: automatic }) });
-  expect(await open(it, byPerson)).toMatchObject({ claim: 'refused', claimedBy: automatic });
+  expect(await open(it, byOperator)).toMatchObject({ claim: 'refused', claimedBy: automatic });
 });
 
 test('a run waits until the last function of a stopped run has certainly ended', async () => {
   const it = stage();
   claimedBy(other)(it);
   it.endings.set(other, endedAt(59));
-  await expect(open(it, byPerson)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
+  await expect(open(it, byOperator)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
   it.reality.now += 2000;
-  expect(await open(it, byPerson)).toMatchObject({ claim: 'held' });
+  expect(await open(it, byOperator)).toMatchObject({ claim: 'held' });
 });
 
 test('an execution that opens its incident again renews its claim', async () => {
@@ -146,15 +146,15 @@ test('a run that stops waiting keeps its claim, even if another run has just rea
   const it = stage();
   claimedBy(other, { yielding: true })(it);
   it.hooks.before('journal.claim', () => claimedBy(other)(it));
-  expect(await open(it, byPerson)).toMatchObject({ claim: 'refused' });
+  expect(await open(it, byOperator)).toMatchObject({ claim: 'refused' });
 });
 
 test('while Reconcile has the claim, OpenIncident fails as ReconcileAtWork, which is retried', async () => {
   const it = stage();
   claimedBy('reconcile/1', { since: instant(ago(60)) })(it);
-  await expect(open(it, byPerson)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
+  await expect(open(it, byOperator)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
   it.reality.now += 1;
-  expect(await open(it, byPerson)).toMatchObject({ claim: 'held' });
+  expect(await open(it, byOperator)).toMatchObject({ claim: 'held' });
 
   const late = stage();
   late.hooks.before('journal.claim', () => claimedBy('reconcile/1')(late));

@@ -324,25 +324,25 @@ describe('after an operator approved', () => {
 });
 
 describe('with three Regions', () => {
-  const byPerson = aRun({ trigger: 'manual', requestedBy: 'arn:aws:iam::111122223333:user/ann' });
+  const byOperator = aRun({ trigger: 'manual', requestedBy: 'arn:aws:iam::111122223333:user/ann' });
 
   test('an operator may promote a Region that is not preferred, even if the preferred one is unreachable', async () => {
     const it = threeStage(third);
-    expect(await promote(it, holding(it, byPerson))).toMatchObject({ epoch: { counter: 4, region: third } });
+    expect(await promote(it, holding(it, byOperator))).toMatchObject({ epoch: { counter: 4, region: third } });
     const alone = threeStage(third);
     alone.reality.dark.add(west);
-    expect(await promote(alone, holding(alone, byPerson))).toMatchObject({ outcome: 'requested' });
+    expect(await promote(alone, holding(alone, byOperator))).toMatchObject({ outcome: 'requested' });
   });
 
   test.each<[string, here: string, run: Run, happen: Change]>([
     [
       'is being promoted',
       third,
-      byPerson,
+      byOperator,
       ({ reality }) => reality.views.set(west, threeView(east, { status: 'modifying' })),
     ],
-    ['is the primary', third, byPerson, ({ reality }) => reality.views.set(west, threeView(west))],
-    ['publishes a higher epoch', third, byPerson, publishedAs(recordOf(west, 2))],
+    ['is the primary', third, byOperator, ({ reality }) => reality.views.set(west, threeView(west))],
+    ['publishes a higher epoch', third, byOperator, publishedAs(recordOf(west, 2))],
     ['is the primary', west, aRun(), ({ reality }) => reality.views.set(third, threeView(third))],
   ])('a promotion stops if the other secondary %s after the readings, in %s', async (_, here, run, happen) => {
     const it = threeStage(here);

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { publishParameters } from '../../../functions/handlers/publish-parameters.ts';
-import { canonical } from '../../../functions/state/published-parameter.ts';
+import { canonicalJson } from '../../../functions/state/published-parameter.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import type { Stage } from '../../support/ports.ts';
 import { endpointParameter, stage, switchParameter } from '../../support/ports.ts';
@@ -24,7 +24,7 @@ test('PublishParameters writes this Region with the epoch of its call and nudges
   const it = promoted();
   const published = { record, version: 2, nudged: [east] };
   expect(await publish(it)).toEqual(published);
-  expect(it.ports.parameters.current(west, endpointParameter)?.value).toBe(canonical(record));
+  expect(it.ports.parameters.current(west, endpointParameter)?.value).toBe(canonicalJson(record));
   expect(it.hooks.changes).toEqual([`write ${endpointParameter}`, `nudge ${east}`]);
   expect(incidentOf(it)?.intent?.publishedAt).toBe(instant(now));
 

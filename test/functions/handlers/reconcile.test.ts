@@ -5,7 +5,7 @@ import { stage } from '../../support/ports.ts';
 import { recordOf } from '../../support/readings.ts';
 import { fails, promotedIntent, publishedAs } from '../../support/run.ts';
 import { ago, config, east, instant, outside, sessions, west } from '../../support/sessions.ts';
-import { calm, minuteLater } from '../reconcile/io/a-pass.ts';
+import { advanceOneMinute, calm } from '../reconcile/io/a-pass.ts';
 
 const two = { ...config, datastores: { carts: sessions, sessions } };
 const invocation = { requestId: 'request-1', signal: new AbortController().signal };
@@ -74,7 +74,7 @@ test('if the journal is unreadable during an outage, operators get hourly advice
   const minutes = async (count: number) => {
     for (let minute = 0; minute < count; minute += 1) {
       await take({}, invocation).catch(() => {});
-      minuteLater(it);
+      advanceOneMinute(it);
     }
   };
   await minutes(1);
@@ -108,7 +108,7 @@ test('a pass that fails after finding that clients can write does not observe a 
   });
   for (let minute = 0; minute < 8; minute += 1) {
     await expect(take({}, invocation)).rejects.toThrow();
-    minuteLater(it);
+    advanceOneMinute(it);
   }
   expect(observations).toBe(8);
 });

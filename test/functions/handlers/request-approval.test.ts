@@ -12,7 +12,7 @@ const ask = (it: Stage, state = holding(it, aRun(), { assessment })) =>
 
 test('the page has the commands to approve and decline, and the journal stores the request without the token', async () => {
   const it = stage();
-  expect(await ask(it)).toEqual({ askedPeople: true });
+  expect(await ask(it)).toEqual({ requestedApproval: true });
   expect(it.pages).toMatchObject([
     { subject: 'APPROVE? sessions in us-west-2, outage at 2026-11-23 11:58Z: make us-west-2 the primary' },
   ]);
@@ -42,7 +42,7 @@ test('during a game day, the approval deadline is before the game day times out'
   const it = stage();
   const state = holding(it, aRun(), { assessment });
   const pause = { gameDay: 'g', since: instant(now), until: instant(now + 15_000), givesUpAt: instant(now + 240_000) };
-  await it.ports.journal.notePause('sessions', pause);
+  await it.ports.journal.recordPause('sessions', pause);
   await ask(it, state);
   expect(it.pages[0]?.body).toContain('failover to us-west-2 by 12:04:00 UTC');
 });

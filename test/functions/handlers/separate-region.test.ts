@@ -84,13 +84,17 @@ const failWith = (name: string) => (it: Stage) =>
   });
 test.each<[isNoted: boolean, what: string, happen: Change]>([
   [true, 'ElastiCache rejects the call', failWith('InvalidGlobalReplicationGroupStateFault')],
-  [true, 'it is never sent', (it) => it.hooks.after('journal.noteSeparation', () => really({ now: now + 25_000 })(it))],
+  [
+    true,
+    'it is never sent',
+    (it) => it.hooks.after('journal.recordSeparation', () => really({ now: now + 25_000 })(it)),
+  ],
   [false, 'its effect is unknown', failWith('TimeoutError')],
-])('the call is recorded as having had no effect: %s, if %s', async (isNoted, _, happen) => {
+])('the call is recorded as having had no effect: %s, if %s', async (isRecorded, _, happen) => {
   const it = stuck();
   happen(it);
   await expect(separate(it)).rejects.toThrow();
-  expect(incidentOf(it)?.intent?.separateRefusedAt !== undefined).toBe(isNoted);
+  expect(incidentOf(it)?.intent?.separateRefusedAt !== undefined).toBe(isRecorded);
 });
 
 test.each<[error: string, what: string, happen: Change]>([

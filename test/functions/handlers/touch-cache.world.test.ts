@@ -5,11 +5,11 @@ import path from 'node:path';
 import { afterEach, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
 import type { Target, TouchRequest } from '../../../functions/contract/touch.ts';
-import { TouchAnswer } from '../../../functions/contract/touch.ts';
-import { lostKeys } from '../../../functions/decision/candidate.ts';
+import { TouchResponse } from '../../../functions/contract/touch.ts';
+import { detectKeyLoss } from '../../../functions/decision/candidate.ts';
 import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
 import { readShard } from '../../../functions/redis/read-shard.ts';
-import { networkWith } from '../../../functions/redis/real-network.ts';
+import { createCacheNetwork } from '../../../functions/redis/real-network.ts';
 import { freePort } from '../../../sandbox/world/datastores.ts';
 import { eventually } from '../../support/eventually.ts';
 import { aWorld } from '../a-world.ts';
@@ -60,7 +60,7 @@ const touch = async (request: Omit<TouchRequest, 'datastore'>) => {
   const { world, lines } = aWorld();
   const handler = touchCacheStep.inWorld(world);
   const answer = await handler({ datastore: 'sessions', ...request }, { awsRequestId: 'request-1' });
-  return { ...TouchAnswer.parse(answer), lines };
+  return { ...TouchResponse.parse(answer), lines };
 };
 /** Reads one cache as both the local cache and the published primary. */
 const both = (target: Target) => touch({ local: { target, beat: true, canary: true }, remote: { target } });
@@ -93,7 +93,7 @@ test.each([
 
   const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: false } })).local ?? {};
   expect(shards.map(({ keys, refusal }) => [keys, refusal])).toEqual([[2, undefined]]);
-  expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
+  expect(detectKeyLoss(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
 });
 
 const primaryKey = 'failover:primary';
@@ -204,7 +204,7 @@ test.each([
 
     const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: false } })).local ?? {};
     expect(shards[0]).not.toHaveProperty('announcement');
-    expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
+    expect(detectKeyLoss(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
   },
 );
 
@@ -213,11 +213,11 @@ test('a replica is alive, shows the heartbeat and stream of its primary, and rej
   const replica = await server('--replicaof', `127.0.0.1 ${primary.port}`);
   await both(at(primary.port));
   await eventually(async () => expect(await replica.client.get('failover:heartbeat:{0}')).not.toBeNull());
-  const ofPrimary = (await both(at(primary.port))).local?.shards[0];
+  const primaryShards = (await both(at(primary.port))).local?.shards[0];
 
   const { local, remote } = await both(at(replica.port));
   expect(local).toMatchObject({ reach: 'alive', shards: [{ role: 'slave', wrote: false, refusal: 'READONLY' }] });
-  expect(local?.shards[0]?.offset?.stream).toBe(ofPrimary?.offset?.stream);
+  expect(local?.shards[0]?.offset?.stream).toBe(primaryShards?.offset?.stream);
   expect(remote).toMatchObject({ reach: 'alive', wrote: false, refusal: 'READONLY' });
 });
 
@@ -320,7 +320,7 @@ test('with cluster mode, the heartbeat is read from a replica too', async () => 
   await expect(replica.client.get(key)).rejects.toThrow(/MOVED/);
 
   const node = { host: '127.0.0.1', port: replica.port, servername: '127.0.0.1' };
-  const connection = await networkWith({ deadlineMs: 1000 }).open(node, at(replica.port, { cluster: true }));
+  const connection = await createCacheNetwork({ deadlineMs: 1000 }).open(node, at(replica.port, { cluster: true }));
   stops.push(connection.close);
   const task = { beat: false, canary: false, token: 'x', now: () => new Date() };
   expect(await readShard(connection, { tag: '0', task })).toMatchObject({ role: 'slave', heartbeat: { count: 7 } });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { triggerOf } from '../../../functions/health/alarm-trigger.ts';
+import { parseAlarmTrigger } from '../../../functions/health/alarm-trigger.ts';
 import { config, west } from '../../support/sessions.ts';
 
 const name = 'failover-sessions-primary-down';
@@ -17,7 +17,7 @@ const event = (parts: object = {}, alarmData: object = {}) => ({
   ...parts,
 });
 const at = (timestamp: string) => event({}, { state: { value: 'ALARM', timestamp } });
-const ask = (given: unknown) => triggerOf(given, { config, region: west });
+const ask = (given: unknown) => parseAlarmTrigger(given, { config, region: west });
 
 test("one of this product's alarms in the ALARM state identifies the datastore and the time of the transition", () => {
   expect(ask(event())).toEqual({ datastore: 'sessions', since: new Date('2026-11-23T11:59:30.123Z') });

@@ -1,13 +1,17 @@
 import { expect, test } from '@jest/globals';
-import { type Signs, type Write, whoCanWrite } from '../../../functions/health/availability.ts';
+import {
+  type AvailabilitySignals,
+  evaluateAvailability,
+  type TestWriteSignal,
+} from '../../../functions/health/availability.ts';
 import { east, west } from '../../support/sessions.ts';
 
-const write = (outcome: Write['outcome']): Write => ({ outcome, detail: `the write: ${outcome}` });
+const write = (outcome: TestWriteSignal['outcome']): TestWriteSignal => ({ outcome, detail: `the write: ${outcome}` });
 const data = (verdict: 'arriving' | 'stopped' | 'unknown') => ({ verdict, detail: `the data: ${verdict}` });
-const judged = (signs: Partial<Signs>) => whoCanWrite({ here: west, primary: east, ...signs });
+const judged = (signs: Partial<AvailabilitySignals>) => evaluateAvailability({ here: west, primary: east, ...signs });
 const stopped = { data: data('stopped') };
 
-test.each<[answer: object, what: string, signs: Partial<Signs>]>([
+test.each<[answer: object, what: string, signs: Partial<AvailabilitySignals>]>([
   [{ state: 'unknown' }, 'nothing is known', {}],
   [
     { state: 'served' },
@@ -45,19 +49,19 @@ const values = {
   clients: ['fine', 'failingHere', 'failing'],
 } as const;
 const sources = Object.keys(values) as (keyof typeof values)[];
-const everyCombination = sources.reduce<Partial<Signs>[]>(
+const everyCombination = sources.reduce<Partial<AvailabilitySignals>[]>(
   (all, source) => all.flatMap((signs) => [signs, ...values[source].map((value) => ({ ...signs, [source]: value }))]),
   [{}, { unclear: 'roles change' }, { elsewhere: 'the record differs' }],
 );
 
 /** 0: not known. 1: known for one Region. 2: known. */
-const certainty = (signs: Partial<Signs>): number => {
+const certainty = (signs: Partial<AvailabilitySignals>): number => {
   const { state, where } = judged(signs);
   return state === 'unknown' ? 0 : where ? 1 : 2;
 };
 
 /** Two signals that contradict each other, so neither is trusted. */
-const areContradicting = ({ write: seen, data: flow, api, clients }: Partial<Signs>): boolean =>
+const areContradicting = ({ write: seen, data: flow, api, clients }: Partial<AvailabilitySignals>): boolean =>
   (seen?.outcome === 'passedThere' && clients?.startsWith('failing') === true) ||
   (seen?.outcome === 'refused' && flow?.verdict === 'arriving') ||
   (api === 'dark' && clients === 'fine');

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
-import { lastingFallbackSince, rememberTimer, type Timer } from '../../../functions/health/check-times.ts';
+import { persistentFallbackSince, rememberTimer, type Timer } from '../../../functions/health/check-times.ts';
 import { probeMemory } from '../../support/readings.ts';
 import { ago, now } from '../../support/sessions.ts';
 
@@ -21,5 +21,5 @@ test.each<[since: number | undefined, memory: ProbeMemory | undefined]>([
   [undefined, probeMemory()],
   [undefined, undefined],
 ])('a fallback counts as persistent once it has been checking for five minutes: %j', (since, memory) => {
-  expect(lastingFallbackSince(memory)).toBe(since);
+  expect(persistentFallbackSince(memory)).toBe(since);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
-import { demotionOf, mayBeUndemoted, returnedRegion } from '../../../functions/health/demotion.ts';
+import { evaluateDemotion, mayBeUndemoted, returnedRegion } from '../../../functions/health/demotion.ts';
 import { answered, probeMemory, recordOf, shardLook } from '../../support/readings.ts';
 import { east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
 import { type Facts, observation, seen, writing } from '../../support/standing.ts';
@@ -15,7 +15,7 @@ test.each<[what: string, second: Partial<ShardReading>[], isDone: boolean, writa
   ['is a full master', [{ role: 'master', refusal: 'OOM' }], false, []],
   ['does not respond', [], false, []],
 ])('a demotion must be confirmed by every shard: the second one %s', (_, second, isDone, writable) => {
-  expect(demotionOf([{}, ...second].map(shardLook), twoShards)).toEqual({ isDone, writable });
+  expect(evaluateDemotion([{}, ...second].map(shardLook), twoShards)).toEqual({ isDone, writable });
 });
 
 const changing = (probe: Partial<ProbeMemory>): Facts => ({

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Gaps } from '../../../functions/contract/gaps.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
-import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { isFlapping, lastGapEnd, rememberGaps } from '../../../functions/health/gaps.ts';
 import { probeMemory, shardLook } from '../../support/readings.ts';
 import { east, west } from '../../support/sessions.ts';
@@ -10,7 +10,7 @@ const refused = (...unwritable: string[]) => ({ remote: { reach: 'alive' as cons
 const own = { role: 'PRIMARY' } as const;
 
 /** Any other letter is a check that did not fail. `W` shows another primary, and `?` none. */
-const checks: Readonly<Record<string, readonly [Partial<ProbeMemory>, Partial<TouchAnswer>?]>> = {
+const checks: Readonly<Record<string, readonly [Partial<ProbeMemory>, Partial<TouchResponse>?]>> = {
   x: [{ badSince: 1 }],
   d: [{}, { remote: { reach: 'unreachable', wrote: false, delegatedTo: east } }],
   p: [{}, { remote: { reach: 'unreachable', wrote: false } }],

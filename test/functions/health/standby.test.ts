@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
-import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { standbyDown } from '../../../functions/health/standby.ts';
 import { answered, shardLook, touchAnswer } from '../../support/readings.ts';
 import { west } from '../../support/sessions.ts';
 
-test.each<[what: string, reported: string | undefined, local: TouchAnswer['local']]>([
+test.each<[what: string, reported: string | undefined, local: TouchResponse['local']]>([
   ['answers', undefined, { reach: 'alive', shards: [shardLook()] }],
   ['loads its data', undefined, { reach: 'alive', shards: [shardLook({ refusal: 'LOADING' })] }],
   ['was not read', undefined, undefined],

@@ -6,22 +6,28 @@ import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import { GameDayReport, GameDayState } from '../../../functions/contract/game-day.ts';
 import type { RestoreReport } from '../../../functions/contract/restore.ts';
-import { promotionProposed, requestOf, withLossMargin } from '../../../functions/decision/approval.ts';
+import { buildApprovalRequest, proposePromotion, withLossMargin } from '../../../functions/decision/approval.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { situationIn } from '../../../functions/health/situation.ts';
-import { troublesOf } from '../../../functions/paging/incidents.ts';
+import { situationFromEvidence } from '../../../functions/health/situation.ts';
+import { getPageAlerts } from '../../../functions/paging/incidents.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
-import { questionPage } from '../../../functions/paging/pages/approval.ts';
+import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
 import { differencePage, finishedPage } from '../../../functions/paging/pages/difference.ts';
-import { beganPage, emptiedPage, followsPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
+import {
+  emptiedPage,
+  outageBeganPage,
+  outageEndedPage,
+  regionRejoinedPage,
+  reminderPage,
+} from '../../../functions/paging/pages/outage.ts';
 import type { Page, PageKind } from '../../../functions/paging/pages/page.ts';
-import { problemsOverPage } from '../../../functions/paging/pages/problems-over.ts';
+import { problemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
-import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
-import { remedyOf } from '../../../functions/shared/errors.ts';
+import { reconcileFailingPage, unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import { getRemedy } from '../../../functions/shared/errors.ts';
 import { aGameDay } from '../../report/a-game-day.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
 import { assessmentOf, nothingBeside } from '../../support/evidence.ts';
@@ -39,12 +45,12 @@ const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot re
 const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read on shard 0' } });
 
 /** Returns the page as `pageOnce` sends it. */
-export const noted = (topic: Topic, page: Page): Page => ({
+export const withIncidentKeys = (topic: Topic, page: Page): Page => ({
   ...page,
-  ...troublesOf(page, { topic, before: undefined, isNoted: true }),
+  ...getPageAlerts(page, { topic, before: undefined, isRecorded: true }),
 });
 
-export const ended = (
+export const buildOutcomePage = (
   parts: Partial<Outcome>,
   run: Partial<Run> = {},
   more: Partial<Parameters<typeof outcomePage>[0]> = {},
@@ -80,19 +86,19 @@ export const switchedOver = {
 export const planned = { mode: 'switchover', trigger: 'planned', requestedBy: 'ada' } as const;
 
 const assessment = assessmentOf({ target: { faults: [], lossBoundMs: 1500, recoveryPoint: ago(130) } }, 'ask');
-const request = requestOf(withLossMargin(promotionProposed(datastore, assessment), { lossLimit: 30 }), {
+const request = buildApprovalRequest(withLossMargin(proposePromotion(datastore, assessment), { lossLimit: 30 }), {
   owner: 'me',
   now: new Date(now),
   seconds: 900,
 });
 export const token = 'AQC+token/==';
 const asking = { ...inOutage, run: aRun(), assessment, request, token };
-export const question = questionPage(asking);
+export const question = approvalRequestPage(asking);
 const failure = {
   ...inOutage,
   execution,
   error: { Error: 'SettingMissing', Cause: '{"errorMessage":"environment variable JOURNAL_TABLE is not set"}' },
-  remedy: remedyOf('SettingMissing'),
+  remedy: getRemedy('SettingMissing'),
   state: {},
   intent: undefined,
   now: new Date(now),
@@ -128,16 +134,16 @@ const { state, output } = aGameDay().run;
 const gameDay = (parts: Partial<GameDayReport>): Page =>
   gameDayPage({ report: { ...GameDayReport.parse(output), ...parts }, state: GameDayState.parse(state), region: west });
 
-export const differencesOver = problemsOverPage({ ...at, clients: served, about: ['Differences'] });
+export const buildResolvedDifferencesPage = problemsResolvedPage({ ...at, clients: served, about: ['Differences'] });
 
 /** Pages of every kind, as the functions send them. */
 export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page>>>> = {
   began: {
-    'the start of an outage': noted(
+    'the start of an outage': withIncidentKeys(
       'began',
-      beganPage({ ...inOutage, ...unclear, calledAt: instant(now), promotionSeconds: 300 }),
+      outageBeganPage({ ...inOutage, ...unclear, calledAt: instant(now), promotionSeconds: 300 }),
     ),
-    'a cache that is down': noted(
+    'a cache that is down': withIncidentKeys(
       'began',
       cacheDownPage({
         name: 'catalog',
@@ -156,40 +162,40 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         availability: {
           state: 'unknown',
           detail: 'us-east-1 is not responding',
-          isRegionSilent: true,
-          isLoginRefused: false,
+          isRegionUnresponsive: true,
+          isAuthRejected: false,
         },
       }),
     ),
   },
   question: {
-    'an approval request': noted('question', question),
-    'an approval request for a separation': noted(
+    'an approval request': withIncidentKeys('question', question),
+    'an approval request for a separation': withIncidentKeys(
       'question',
-      questionPage({
+      approvalRequestPage({
         ...asking,
         request: { ...request, asked: { ...request.asked, action: 'separate' } },
         detail:
           'PromotionTimedOut: 301 s after the call: the primary is us-east-1, and the Global Datastore is modifying',
       }),
     ),
-    'a reminder of an open approval request': noted(
+    'a reminder of an open approval request': withIncidentKeys(
       'question',
       reminderPage({ ...inOutage, availability: unserved, question: request }),
     ),
   },
   failedOver: {
-    'a failover': noted('over', ended(promoted)),
+    'a failover': withIncidentKeys('over', buildOutcomePage(promoted)),
     'a failover that Reconcile completed': finishedPage(
       { name: datastore, datastore: sessions, here: west, readAt: now },
       intent(2),
     ),
-    'an old primary that has rejoined': followsPage({ ...inOutage, availability: served, old: east }),
+    'an old primary that has rejoined': regionRejoinedPage({ ...inOutage, availability: served, old: east }),
   },
   degraded: {
-    'a failover that could not update DNS': noted(
+    'a failover that could not update DNS': withIncidentKeys(
       'over',
-      ended(
+      buildOutcomePage(
         { ...promoted, degraded: ['the DNS record was not changed: no response in time (States.Timeout)'] },
         {},
         {
@@ -203,12 +209,12 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   switchedOver: {
-    'a switchover': noted('over', ended(switchedOver, planned)),
+    'a switchover': withIncidentKeys('over', buildOutcomePage(switchedOver, planned)),
   },
   separated: {
-    'a separation': noted(
+    'a separation': withIncidentKeys(
       'over',
-      ended({
+      buildOutcomePage({
         ...promoted,
         outcome: 'separated',
         reason: 'us-west-2 left its Global Datastore and every shard accepts writes',
@@ -216,9 +222,9 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   adopted: {
-    'an adopted primary': noted(
+    'an adopted primary': withIncidentKeys(
       'over',
-      ended({
+      buildOutcomePage({
         outcome: 'adopted',
         epoch: promoted.epoch,
         reason: 'us-west-2 was already the primary; it has been published and verified',
@@ -226,13 +232,13 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   held: {
-    'an outage that needs an operator decision': noted(
+    'an outage that needs an operator decision': withIncidentKeys(
       'held:DataUnknown',
-      unservedPage({ ...inOutage, ...unclear, availability: unserved }),
+      unavailablePage({ ...inOutage, ...unclear, availability: unserved }),
     ),
-    'a promotion in progress': noted(
+    'a promotion in progress': withIncidentKeys(
       'held:ChangeInProgress',
-      unservedPage({
+      unavailablePage({
         ...inOutage,
         availability: unserved,
         ...assessmentOf({ change: { status: 'modifying', since: ago(90), calledAt: ago(100) } }),
@@ -240,7 +246,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   dryRun: {
-    'a dry run': ended(
+    'a dry run': buildOutcomePage(
       {
         outcome: 'planned',
         reason: 'would promote: no data is arriving, the outage is confirmed, and all checks passed',
@@ -249,12 +255,12 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   failed: {
-    'a failed run': noted('failed:SettingMissing', helpPage(failure)),
-    'a Region where Reconcile is failing': reconcileFailsPage({
+    'a failed run': withIncidentKeys('failed:SettingMissing', helpPage(failure)),
+    'a Region where Reconcile is failing': reconcileFailingPage({
       beside: nothingBeside,
       ...at,
       ...assessment,
-      situation: situationIn(assessment.evidence, unserved),
+      situation: situationFromEvidence(assessment.evidence, unserved),
       settings: sessions,
       failure: { since: inOutage.outage, reason: 'InternalServerError', detail: 'Internal server error' },
     }),
@@ -267,9 +273,9 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       primary: west,
     }),
   },
-  restored: { 'a restore': noted('over', restore('restored', { endpoint })) },
+  restored: { 'a restore': withIncidentKeys('over', restore('restored', { endpoint })) },
   ledTo: {
-    'a cutover to an existing cluster': noted(
+    'a cutover to an existing cluster': withIncidentKeys(
       'over',
       restore('published', { endpoint, reason: 'the parameter points to us-west-2' }),
     ),
@@ -317,10 +323,13 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     'a cache that came back empty': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
   },
   over: {
-    'a resolved outage': noted('over', overPage({ ...inOutage, availability: served, until: instant(now) })),
-    'a resolved outage with a new primary and an open difference': noted(
+    'a resolved outage': withIncidentKeys(
       'over',
-      overPage({
+      outageEndedPage({ ...inOutage, availability: served, until: instant(now) }),
+    ),
+    'a resolved outage with a new primary and an open difference': withIncidentKeys(
+      'over',
+      outageEndedPage({
         ...inOutage,
         availability: served,
         until: instant(now),
@@ -328,8 +337,11 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         moved: { to: west, at: instant(ago(60)) },
       }),
     ),
-    'a run that failed after the outage ended': noted('over', helpPage({ ...failure, servedSince: instant(ago(60)) })),
-    'a resolved difference': differencesOver(['RecordConflict'], []),
+    'a run that failed after the outage ended': withIncidentKeys(
+      'over',
+      helpPage({ ...failure, servedSince: instant(ago(60)) }),
+    ),
+    'a resolved difference': buildResolvedDifferencesPage(['RecordConflict'], []),
   },
   test: { 'a test page': testPage({ deployment: unnamedDeployment, region: west, by: 'ada', now: new Date(now) }) },
 };

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
-import { statementsIn } from '../../../functions/contract/advice.ts';
+import { getStatements } from '../../../functions/contract/advice.ts';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import { unknownLoss } from '../../../functions/paging/pages/lines.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { messageOf } from '../../support/printed.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
-import { ended } from './a-page-of-each-kind.ts';
+import { buildOutcomePage } from './a-page-of-each-kind.ts';
 
 const epoch = { counter: 5, region: west };
 const calledAt = instant(now);
@@ -24,12 +24,16 @@ test.each<[what: string, promotedAt: string | undefined, facts: Partial<Evidence
   ['makes the first publication', calledAt, { roles: primary, highestEpoch: undefined }, false, false],
 ])('the page for a run that promotes nothing, and %s', (...[, promotedAt, facts, warns, moves]) => {
   const state = { run: aRun({ trigger: 'manual' }), assessment: assessmentOf(facts), promotion };
-  const page = ended({ outcome: 'adopted', epoch, promotedAt }, {}, { state });
-  expect(page.facts.flatMap(statementsIn).some(({ code }) => code === 'LossOpen')).toBe(warns);
+  const page = buildOutcomePage({ outcome: 'adopted', epoch, promotedAt }, {}, { state });
+  expect(page.facts.flatMap(getStatements).some(({ code }) => code === 'LossOpen')).toBe(warns);
   expect(messageOf(page).body.includes('review the plan before the next apply')).toBe(moves);
 });
 
 test('a run without an assessment warns of the promotion that it has published', () => {
-  const page = ended({ outcome: 'adopted', epoch, promotedAt: calledAt }, {}, { state: { run: aRun(), promotion } });
+  const page = buildOutcomePage(
+    { outcome: 'adopted', epoch, promotedAt: calledAt },
+    {},
+    { state: { run: aRun(), promotion } },
+  );
   expect(page.facts).toContain(unknownLoss);
 });

@@ -3,14 +3,14 @@ import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { lossLines } from '../../../functions/paging/pages/lines.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { composed, printed, saying } from '../../support/printed.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
@@ -86,12 +86,12 @@ test.each([
       dataArriving: { ...dataArriving, verdict },
     });
     const place = { datastore: 'sessions', region: west, outage: instant(now), availability };
-    expect(modesOf(unservedPage({ beside: nothingBeside, ...place, ...assessed }).requests)).toEqual(modes);
+    expect(modesOf(unavailablePage({ beside: nothingBeside, ...place, ...assessed }).requests)).toEqual(modes);
   },
 );
 
 const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
-  unservedPage({
+  unavailablePage({
     beside: nothingBeside,
     ...{ datastore: 'sessions', region: west, outage: instant(now), availability: clients('unknown') },
     ...assessmentOf({ confirmations: [{ ...confirmation('ownReach', 'unknown'), code }] }),
@@ -122,7 +122,7 @@ test.each([
   const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unserved') };
   expect(
     /Risk of waiting/.test(
-      unservedPage({ beside: nothingBeside, ...place, ...assessed })
+      unavailablePage({ beside: nothingBeside, ...place, ...assessed })
         .facts.map(printed)
         .join(),
     ),
@@ -246,7 +246,7 @@ test('a replaced primary offers its override only for the loss of its successor'
 test('a primary that no client can write to gets specific advice for each cause, and no request to fail over to itself', () => {
   const roles: Evidence['roles'] = { primary: west, here: 'PRIMARY', disagree: [] };
   const unserved = (parts: Partial<Evidence>, { isAlone = false, availability = clients('unserved') } = {}): Page =>
-    unservedPage({
+    unavailablePage({
       datastore: 'sessions',
       region: west,
       outage: instant(ago(120)),

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { parseAnswer, requestIdOf } from '../../../functions/contract/answer.ts';
+import { getApprovalRequestId, parseAnswer } from '../../../functions/contract/answer.ts';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
-import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
-import { questionPage } from '../../../functions/paging/pages/approval.ts';
+import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
+import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
 import { reminderPage } from '../../../functions/paging/pages/outage.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { executionLink } from '../../../functions/shared/console-link.ts';
@@ -45,9 +45,9 @@ test('the name of an execution cannot break its link', () => {
 const ask = (approveInConsole: boolean, facts: Partial<Evidence> = {}) => {
   const [run, assessment] = [aRun(), assessmentOf(facts, 'ask')];
   const when = { owner: run.execution.id, now: new Date(now), seconds: 900 };
-  const request = requestOf(promotionProposed(run.datastore, assessment), when);
-  const page = questionPage({ run, assessment, request, region: west, token: 't', approveInConsole });
-  return { request, id: requestIdOf(request), ...messageOf(page) };
+  const request = buildApprovalRequest(proposePromotion(run.datastore, assessment), when);
+  const page = approvalRequestPage({ run, assessment, request, region: west, token: 't', approveInConsole });
+  return { request, id: getApprovalRequestId(request), ...messageOf(page) };
 };
 const inputsIn = (body: string): unknown[] => (body.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line));
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import * as z from 'zod';
-import { chatForm, type Form, pagerForms, plainForm } from '../../../functions/aws/page-forms.ts';
+import { formatForChat, formatForPager, formatPlain, type SnsMessage } from '../../../functions/aws/page-formats.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import * as errors from '../../../functions/contract/errors.ts';
 import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
@@ -55,19 +55,19 @@ const runbook = 'https://wiki.example/runbook';
 /** Returns a page in each format. Throws if SNS, the pager or the chat client would drop one of them. */
 const formsOf = (page: Page, deployed: Config = config) => {
   const message = renderPage(page, { ...deployed, runbook });
-  const accepted = (form: Form): Form => {
+  const accepted = (form: SnsMessage): SnsMessage => {
     expect(form.Subject ?? 'none').toMatch(/^[\x20-\x7e]{1,100}$/);
     expect(Buffer.byteLength(form.Message)).toBeLessThanOrEqual(262_144);
     return form;
   };
-  const pager = pagerForms(message, sending).map((form) => {
+  const pager = formatForPager(message, sending).map((form) => {
     const change = AlarmChange.parse(JSON.parse(accepted(form).Message));
     expect(RestOfAlarm.parse(JSON.parse(form.Message)).OldStateValue).not.toBe(change.NewStateValue);
     expect(form.Subject?.split(': ')[0]).toBe(change.NewStateValue);
     return { Subject: form.Subject, ...change };
   });
-  const chat = CustomNotification.parse(JSON.parse(accepted(chatForm(message, runbook)).Message));
-  return { plain: accepted(plainForm(message)), pager, chat };
+  const chat = CustomNotification.parse(JSON.parse(accepted(formatForChat(message, runbook)).Message));
+  return { plain: accepted(formatPlain(message)), pager, chat };
 };
 
 const examples = [...allPages.map(([name, page]) => [name, page, config] as const), ...pagesWithCaveats];
@@ -142,7 +142,7 @@ test('chat gets the gdf command that answers an approval request, but not the ta
     expect(JSON.stringify(formsOf(page).chat)).not.toContain(token);
 });
 
-const saying = (text: string): Page => ({
+const pageWithText = (text: string): Page => ({
   ...question,
   headline: text,
   clients: { state: 'unchecked' },
@@ -154,7 +154,7 @@ const saying = (text: string): Page => ({
 
 test('user input cannot mention anyone in chat, create a link, or end a code block', () => {
   const text = '@channel <!here> &lt;!here&gt; [a](b) https://a.example www.a.example ``` *b* _i_ ~s~ "}, "x": "\\';
-  const { chat, pager } = formsOf(saying(text));
+  const { chat, pager } = formsOf(pageWithText(text));
   const { title, description } = chat.content;
   const [prose, block, after, ...more] = description.replaceAll(runbook, '').split('```');
   expect([after, more]).toEqual(['', []]);
@@ -172,6 +172,8 @@ test.each(['x', '€', '😀', '"', '@'])(
       expect(text).toMatch(/^\P{Cs}*… \(cut\)(\n```)?$/u);
     }
     expect(chat.content.nextSteps).toContain(`${runbook}#a-request-for-approval`);
-    expect(formsOf(saying(sign.repeat(300_000))).pager[0]?.AlarmDescription).toContain('will resolve this incident');
+    expect(formsOf(pageWithText(sign.repeat(300_000))).pager[0]?.AlarmDescription).toContain(
+      'will resolve this incident',
+    );
   },
 );

@@ -1,6 +1,11 @@
 import { expect, test } from '@jest/globals';
 import type { Outage } from '../../../functions/contract/journal.ts';
-import { incidentsAfter, incidentsOf, outageTroubles, troublesOf } from '../../../functions/paging/incidents.ts';
+import {
+  getPageAlerts,
+  getPageIncidents,
+  listIncidentsAfterPage,
+  outageAlerts,
+} from '../../../functions/paging/incidents.ts';
 import { pageOnce } from '../../../functions/paging/io/notify.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import type { Page, PageKind } from '../../../functions/paging/pages/page.ts';
@@ -16,10 +21,10 @@ const paged = (...topics: Topic[]): Outage => ({
 const words = { clients: { state: 'unchecked' }, todo: 't', facts: [], about: ['Holds'] } as const;
 const page = { ...words, datastore: 'sessions', region: 'us-west-2', execution: arnOf('run-1') };
 const short = (key: string): string => key.replace('failover/sessions/us-west-2/', '');
-const all = [...outageTroubles];
-const withTroubles: (...given: Parameters<typeof troublesOf>) => Page = (made, noted) => ({
+const all = [...outageAlerts];
+const withTroubles: (...given: Parameters<typeof getPageAlerts>) => Page = (made, noted) => ({
   ...made,
-  ...troublesOf(made, noted),
+  ...getPageAlerts(made, noted),
 });
 
 test.each<[what: string, PageKind, Topic, before: Outage | undefined, isNoted: boolean, opens: string, ends: string[]]>(
@@ -38,17 +43,17 @@ test.each<[what: string, PageKind, Topic, before: Outage | undefined, isNoted: b
     ['a switchover after one that failed', 'switchedOver', 'over', paged('failed:X'), true, '', all],
     ['a Region that follows', 'failedOver', 'follows', paged('began', 'over'), true, '', []],
   ],
-)('the incidents of %s', (_, kind, topic, before, isNoted, opened, ended) => {
-  const { opens, resolves } = incidentsOf(withTroubles({ ...page, kind }, { topic, before, isNoted }));
+)('the incidents of %s', (_, kind, topic, before, isRecorded, opened, ended) => {
+  const { opens, resolves } = getPageIncidents(withTroubles({ ...page, kind }, { topic, before, isRecorded }));
   expect([opens ? `${short(opens.key)} ${opens.closedBy}` : '', resolves.map(short)]).toEqual([opened, ended]);
 });
 
 test('an escalated page has its own incident, which its reminders join and the final page resolves', () => {
   let before = paged();
   const send = (topic: Topic, minute?: number): string => {
-    const wakesAt = minute === undefined ? undefined : new Date(Date.parse(since) + minute * 60_000);
-    const sent = withTroubles({ ...page, kind: 'question' }, { topic, before, isNoted: true, wakesAt });
-    before = { ...before, incidents: incidentsAfter(sent, before) };
+    const newIncidentAt = minute === undefined ? undefined : new Date(Date.parse(since) + minute * 60_000);
+    const sent = withTroubles({ ...page, kind: 'question' }, { topic, before, isRecorded: true, newIncidentAt });
+    before = { ...before, incidents: listIncidentsAfterPage(sent, before) };
     return `+${sent.opens ?? ''} -${sent.ends?.join()}`.replaceAll(/2026-11-23T|:00.000Z/g, '');
   };
   expect([send('question', 0), send('question', 15), send('question'), send('question', 30), send('over')]).toEqual([
@@ -61,7 +66,7 @@ test('an escalated page has its own incident, which its reminders join and the f
 });
 
 test('a page without a datastore or a run has a key too', () => {
-  const { opens } = incidentsOf({ ...words, kind: 'failed', datastore: undefined, region: 'us-west-2' });
+  const { opens } = getPageIncidents({ ...words, kind: 'failed', datastore: undefined, region: 'us-west-2' });
   expect(opens).toEqual({ key: 'failover/unknown/us-west-2/FAILED', closedBy: 'person' });
 });
 
@@ -69,9 +74,9 @@ test('a non-urgent page does not open an incident, but still resolves others', (
   const before = paged('question');
   const sent = withTroubles(
     { ...page, kind: 'held', wakes: false, ends: ['APPROVE'] },
-    { topic: 'held:', before, isNoted: true },
+    { topic: 'held:', before, isRecorded: true },
   );
-  expect([incidentsOf(sent).opens, incidentsAfter(sent, before)]).toEqual([undefined, []]);
+  expect([getPageIncidents(sent).opens, listIncidentsAfterPage(sent, before)]).toEqual([undefined, []]);
 });
 
 test('a new outage does not join an incident that an earlier one has left open', async () => {

@@ -2,10 +2,10 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { stating } from '../../../functions/contract/advice.ts';
-import type { Group, Verdict } from '../../../functions/contract/availability.ts';
+import { withStatement } from '../../../functions/contract/advice.ts';
+import type { AvailabilityVerdict, ClientGroup } from '../../../functions/contract/availability.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
-import { clientsLine, type Known, leadOf, nothingToDo } from '../../../functions/paging/lead/lead.ts';
+import { buildLead, clientsLine, type LeadInput, nothingToDo } from '../../../functions/paging/lead/lead.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { messageOf, printed } from '../../support/printed.ts';
 import { east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
@@ -22,7 +22,7 @@ const withAll: Datastore = {
   announcePrimary: true,
   ecsServices: { [west]: [web] },
 };
-const everyGroup: readonly Pick<Group, 'kind' | 'name'>[] = [
+const everyGroup: readonly Pick<ClientGroup, 'kind' | 'name'>[] = [
   { kind: 'parameter', name: east },
   { kind: 'parameter', name: west },
   { kind: 'dns', name: record },
@@ -39,7 +39,7 @@ test('"Clients can write" requires every configured group to be healthy, and "No
     state: mostly<'served' | 'unserved' | 'unknown'>('served', 'unserved', 'unknown'),
     reads: fc.tuple(
       ...everyGroup.map(() =>
-        mostly<Group['state'] | undefined>('served', 'unserved', 'unknown', 'following', undefined),
+        mostly<ClientGroup['state'] | undefined>('served', 'unserved', 'unknown', 'following', undefined),
       ),
     ),
     open: mostly<string[]>([], ['NotRedundant']),
@@ -47,7 +47,7 @@ test('"Clients can write" requires every configured group to be healthy, and "No
   });
   const holds = fc.property(world, ({ state, reads, open, hasReadAll }) => {
     const groups = everyGroup.flatMap((each, index) => (reads[index] ? { ...each, state: reads[index] } : []));
-    const lead = leadOf({ clients: { ...served, state, groups }, open, hasReadAll }, withAll);
+    const lead = buildLead({ clients: { ...served, state, groups }, open, hasReadAll }, withAll);
     const canAllWrite = [state, ...reads].every((each) => each === 'served');
     expect([lead.state === 'served', lead.line.startsWith('Clients can write')]).toEqual([canAllWrite, canAllWrite]);
     expect(lead.state === 'unserved').toBe([state, ...reads].includes('unserved'));
@@ -71,7 +71,7 @@ const dnsIs = (state: 'right' | 'following' | 'elsewhere') => ({
   record: { name: record, state },
 });
 
-test.each<[Verdict, string]>([
+test.each<[AvailabilityVerdict, string]>([
   [served, 'The cache accepts writes: a test write succeeded.'],
   [{ ...served, isDoubtful: true }, 'The cache accepted writes at the last check: a test write succeeded.'],
   [{ state: 'unserved', detail: 'it is full.' }, 'Clients cannot write: it is full.'],
@@ -90,10 +90,10 @@ test.each<[Verdict, string]>([
   ],
 ])('the verdict %j is: %s', (clients, line) => expect(clientsLine(clients)).toBe(line));
 
-const exceptionsOf = (parts: Partial<Verdict>, of: Parameters<typeof leadOf>[1] = sessions): string =>
-  leadOf({ clients: { ...served, ...parts } as Verdict }, of).line.replace(/^.*?succeeded\. ?/, '');
+const exceptionsOf = (parts: Partial<AvailabilityVerdict>, of: Parameters<typeof buildLead>[1] = sessions): string =>
+  buildLead({ clients: { ...served, ...parts } as AvailabilityVerdict }, of).line.replace(/^.*?succeeded\. ?/, '');
 
-test.each<[Partial<Verdict>, string]>([
+test.each<[Partial<AvailabilityVerdict>, string]>([
   [{ dns: dnsIs('right') }, ''],
   [
     { dns: dnsIs('following') },
@@ -135,7 +135,7 @@ test('a cache under backups has an active cluster instead of a primary', () =>
 test('the services of an unresponsive Region do not count', () => {
   const groups = everyGroup.slice(0, -1).map((each) => ({ ...each, state: 'served' }) as const);
   const stateWith = (isSilent?: true) =>
-    leadOf(
+    buildLead(
       { clients: { ...served, isDoubtful: true, groups, services: [{ region: east, state: 'unknown', isSilent }] } },
       withAll,
     ).state;
@@ -143,19 +143,19 @@ test('the services of an unresponsive Region do not count', () => {
 });
 
 const done = { stage: 'done', from: east, to: west } as const;
-const linesOf = (known: Partial<Known>, of = sessions): string[] => {
-  const { todo, moreTodos, notes } = leadOf({ datastore: 'sessions', clients: served, ...known }, of);
+const linesOf = (known: Partial<LeadInput>, of = sessions): string[] => {
+  const { todo, moreTodos, notes } = buildLead({ datastore: 'sessions', clients: served, ...known }, of);
   return [todo, ...moreTodos, ...notes].map(printed);
 };
 
-test.each<[string, Partial<Known>, RegExp[]]>([
+test.each<[string, Partial<LeadInput>, RegExp[]]>([
   ['no task', {}, [/^No action is needed.*gdf status sessions$/]],
   ['a verdict that is not proof', { clients: { state: 'unknown', detail: 'why' } }, [/^First find out/]],
   ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. Follow the instructions in their pages/]],
   ['a move', { move: done }, [/^Restart your applications/, /Terraform/]],
   [
     'a move with its own advice on clients',
-    { move: done, todos: [stating('RestartClients', 'Own.')] },
+    { move: done, todos: [withStatement('RestartClients', 'Own.')] },
     [/^Own/, /Terraform/],
   ],
   [
@@ -172,16 +172,19 @@ test('a page that warns of a missing path has a task, and a status has only the 
   const known = { clients: served, move: { stage: 'past', from: east, to: west } } as const;
   const apart = { ...sessions, network: {} };
   expect(linesOf(known, apart)).toEqual(['Check that your application can write.']);
-  expect(leadOf({ ...known, hasReadAll: true }, apart)).toMatchObject({ moreTodos: [], warnings: [expect.anything()] });
+  expect(buildLead({ ...known, hasReadAll: true }, apart)).toMatchObject({
+    moreTodos: [],
+    warnings: [expect.anything()],
+  });
 });
 
 test('the copy of a datastore has no clients, so its status needs no verdict to be idle', () =>
-  expect(leadOf({ clients: { state: 'unchecked' }, hasReadAll: true }, cache).isIdle).toBe(true));
+  expect(buildLead({ clients: { state: 'unchecked' }, hasReadAll: true }, cache).isIdle).toBe(true));
 
 test.each(['offered', 'done'] as const)(
   'a move that is %s lists the services and does not promise a restart',
   (stage) => {
-    const { line, notes } = leadOf({ clients: served, move: { ...done, stage } }, withAll);
+    const { line, notes } = buildLead({ clients: served, move: { ...done, stage } }, withAll);
     expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
     expect([line, ...notes.map(printed)].join()).toMatch(
       /need a restart to pick up (a|the) new endpoint.*production\/web in us-west-2/,

@@ -1,18 +1,18 @@
 import { expect, test } from '@jest/globals';
-import type { Outage, Standing } from '../../../functions/contract/journal.ts';
+import type { ActiveAlert, Outage } from '../../../functions/contract/journal.ts';
 import { withLostStandby } from '../../../functions/paging/io/lost-standby.ts';
-import { hasWokenSince } from '../../../functions/paging/lost-standby.ts';
-import { wakes } from '../../../functions/problems/problem.ts';
+import { hasAlertedSince } from '../../../functions/paging/lost-standby.ts';
+import { opensIncident } from '../../../functions/problems/problem.ts';
 import { type Stage, stage } from '../../support/ports.ts';
 import { aProblem } from '../../support/problem.ts';
 import { ago, config, instant, sessions } from '../../support/sessions.ts';
 
 const at = (seconds: number): string => instant(ago(seconds));
-const missing = (seconds: number): Standing[] => [
+const missing = (seconds: number): ActiveAlert[] => [
   { reason: 'NoStandby', detail: 'd', firstSeenAt: at(seconds), lastSeenAt: at(30) },
 ];
 const misses =
-  (datastore: string, standing: Standing[] | undefined) =>
+  (datastore: string, standing: ActiveAlert[] | undefined) =>
   ({ ports }: Stage) =>
     ports.journal.writeReconcile({ datastore, sawItselfSecondary: false, attempts: 0, standing });
 const lost =
@@ -27,7 +27,9 @@ const isWaking = async (
 ): Promise<boolean> => {
   const datastores = { first: sessions, sessions, last: sessions };
   const round = { name: 'sessions', found: [aProblem('NoStandby')], standing: missing(seconds), ...more };
-  return (await withLostStandby(it.ports, { ...round, config: { ...config, datastores, fewerWakes } })).some(wakes);
+  return (await withLostStandby(it.ports, { ...round, config: { ...config, datastores, fewerWakes } })).some(
+    opensIncident,
+  );
 };
 
 test.each<[wakes: boolean, what: string, happen: (it: Stage) => unknown]>([
@@ -78,6 +80,6 @@ test.each([
   'a quiet page for a backed-up cache shows that a grouped page has opened an incident: %s, for %s',
   (expected, topic) => {
     const outage = { since: at(630), told: [{ topic, at: at(450), isQuiet: true }], revision: 1 };
-    expect(hasWokenSince(outage, { since: at(600), isBackedUp: true })).toBe(expected);
+    expect(hasAlertedSince(outage, { since: at(600), isBackedUp: true })).toBe(expected);
   },
 );

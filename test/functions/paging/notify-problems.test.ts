@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
-import type { Standing } from '../../../functions/contract/journal.ts';
+import type { ActiveAlert } from '../../../functions/contract/journal.ts';
 import { notifyProblems } from '../../../functions/paging/io/notify-problems.ts';
 import { differencePage } from '../../../functions/paging/pages/difference.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { problemsOverPage } from '../../../functions/paging/pages/problems-over.ts';
-import { obstaclesIn, openProblems, review, withPaged } from '../../../functions/problems/memory.ts';
+import { problemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
+import { listFailoverBlockers, openProblems, reviewAlerts, withPaged } from '../../../functions/problems/memory.ts';
 import { describeFinding, type Problem } from '../../../functions/problems/problem.ts';
 import { messageOf } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
@@ -27,9 +27,9 @@ const problems: Readonly<Record<string, readonly Problem[]>> = {
  * problem in that minute. `-`: nothing is found. `x`: nothing is found, but clients may be unable to write. `!`: A is
  * found and SNS fails. `?`: only SNS fails.
  */
-const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
+const runStory = async (minutes: string, endPagedIn?: number): Promise<string> => {
   const sent: string[] = [];
-  let standing: readonly Standing[] | undefined;
+  let standing: readonly ActiveAlert[] | undefined;
   for (const [minute, letter] of [...minutes].entries()) {
     const send =
       (how: string) =>
@@ -51,7 +51,7 @@ const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
         endOf:
           letter === 'x'
             ? undefined
-            : problemsOverPage({ ...place, clients: place.availability, about: ['Differences'] }),
+            : problemsResolvedPage({ ...place, clients: place.availability, about: ['Differences'] }),
         endPagedAt: endPagedIn === undefined ? undefined : instant(now + endPagedIn * 60_000),
       },
     ).catch(() => {});
@@ -86,22 +86,22 @@ test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
   ['a resolution that the pager rejects is sent in the next pass', 'A--?--', '0 A, 4 quietly A resolved', 0],
   ['the end of an outage does not cover a problem that lasted longer', 'AA---', '0 A, 4 A resolved', 0],
 ])('%s', async (...[, minutes, sent, endPagedIn]) => {
-  expect(await told(minutes, endPagedIn)).toBe(sent);
+  expect(await runStory(minutes, endPagedIn)).toBe(sent);
 });
 
 const at = new Date(now);
 const [lately, tomorrow] = [instant(ago(60)), instant(now + 86_400_000)];
 
 test('a time in the future neither suppresses a page nor requires a resolution', () => {
-  const after = (known: Partial<Standing>, found: readonly Problem[] = []) =>
-    review([{ reason: 'a', lastSeenAt: lately, ...known }], { found, now: at });
+  const after = (known: Partial<ActiveAlert>, found: readonly Problem[] = []) =>
+    reviewAlerts([{ reason: 'a', lastSeenAt: lately, ...known }], { found, now: at });
   expect(after({ firstSeenAt: instant(ago(99)), pagedAt: tomorrow }, problems.a).due).toHaveLength(1);
   expect(after({ firstSeenAt: tomorrow }, problems.a).due).toHaveLength(1);
   expect(after({ lastSeenAt: tomorrow, pagedAt: lately }).standing).toEqual([]);
 });
 
 test('a problem that a run has paged is not paged again', () => {
-  expect(review(withPaged([], 'A', at), { found: [aProblem('A')], now: at }).due).toEqual([]);
+  expect(reviewAlerts(withPaged([], 'A', at), { found: [aProblem('A')], now: at }).due).toEqual([]);
 });
 
 test("the obstacles combine the check results with the notifier's memory, with blockers first", () => {
@@ -116,17 +116,17 @@ test("the obstacles combine the check results with the notifier's memory, with b
     ],
   };
   const listed = (...checked: [] | [[]]) =>
-    obstaclesIn(memory, ...checked).map((one) => `${one.reason}: ${one.detail}`);
+    listFailoverBlockers(memory, ...checked).map((one) => `${one.reason}: ${one.detail}`);
   const [down, away] = ['StandbyDown: the standby cache cannot be read', 'StandbyAway: seen'];
   expect(listed()).toEqual([down, 'NobodyIsPaged: checked', away, 'NotRedundant: checked']);
   expect(listed([])).toEqual([down, away]);
-  expect([obstaclesIn(undefined), openProblems()]).toEqual([[], []]);
+  expect([listFailoverBlockers(undefined), openProblems()]).toEqual([[], []]);
 });
 
 test('a resolved finding is not a blocker, even though a difference continues', () => {
   const before = [{ reason: 'ReplicationStopped', firstSeenAt: lately, lastSeenAt: lately }];
-  const { standing } = review(before, { found: [aProblem('RolesUnclear')], now: new Date(lately) });
-  expect(obstaclesIn({ standing: [...standing] })).toEqual([]);
+  const { standing } = reviewAlerts(before, { found: [aProblem('RolesUnclear')], now: new Date(lately) });
+  expect(listFailoverBlockers({ standing: [...standing] })).toEqual([]);
 });
 
 test('a finding of a newer release is shown without advice', () => {

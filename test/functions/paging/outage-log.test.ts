@@ -2,13 +2,13 @@ import { expect, test } from '@jest/globals';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import {
-  duringMove,
+  beganAfterRecovery,
   errorThatOpenedOutage,
-  followOutage,
-  isAfter,
+  excludeSwitchoverPause,
   isEndPending,
-  noteDifference,
-  notePaged,
+  recordDifferencePage,
+  recordOutagePage,
+  trackOutage,
 } from '../../../functions/paging/outage-log.ts';
 import { isPageDue, wasFailurePaged } from '../../../functions/paging/repeat.ts';
 import { ago, east, instant, now } from '../../support/sessions.ts';
@@ -18,8 +18,8 @@ const minuteMs = 60_000;
 /** Builds an outage with these pages, one per minute starting at time 0. */
 const paged = ([first, ...others]: readonly [Topic, ...Topic[]]): Outage =>
   others.reduce(
-    (outage, topic, index) => notePaged(outage, { topic, now: (index + 1) * minuteMs }),
-    notePaged(undefined, { topic: first, now: 0 }),
+    (outage, topic, index) => recordOutagePage(outage, { topic, now: (index + 1) * minuteMs }),
+    recordOutagePage(undefined, { topic: first, now: 0 }),
   );
 
 test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
@@ -33,7 +33,7 @@ test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
   [true, 'another kind of page', 'held:CoolingDown', 'over', 0],
   [true, 'another failure, immediately', 'failed:PromotionRefused', 'failed:PromotionTimedOut', 1],
 ])('a page has new information: %s, for %s', (expected, _, before, topic, minutes) => {
-  const outage = notePaged(undefined, { topic: before, now: 0 });
+  const outage = recordOutagePage(undefined, { topic: before, now: 0 });
   expect(isPageDue(outage, topic, minutes * minuteMs)).toBe(expected);
 });
 
@@ -53,13 +53,13 @@ test('a failure and a hold that alternate are each reported once an hour, and ag
 test('a Region that was replaced stays awaited through a later outage of its successor', () => {
   const replaced = { since: instant(ago(3600)), told: [{ topic: 'over', at: instant(ago(3000)) }], revision: 4 };
   const before = { ...replaced, servedSince: instant(ago(3000)), replaced: east };
-  const down = followOutage(before, { isServed: false, since: ago(60), now });
+  const down = trackOutage(before, { isServed: false, since: ago(60), now });
   expect(down).toMatchObject({ since: instant(ago(60)), replaced: east });
-  expect(followOutage(down, { isServed: true, since: now, now })).toMatchObject({ replaced: east });
+  expect(trackOutage(down, { isServed: true, since: now, now })).toMatchObject({ replaced: east });
   const calm = { isServed: true, since: now, now };
-  expect(followOutage(before, calm)).toBe(before);
+  expect(trackOutage(before, calm)).toBe(before);
   // Its successor was replaced, too.
-  expect(followOutage(before, { ...calm, isReplaced: true })).toBeUndefined();
+  expect(trackOutage(before, { ...calm, isReplaced: true })).toBeUndefined();
 });
 
 test.each<[awaited: string | undefined, when: string, before: Topic[], replaced?: string]>([
@@ -69,33 +69,37 @@ test.each<[awaited: string | undefined, when: string, before: Topic[], replaced?
   [east, 'it has followed and is replaced again', ['follows', 'began'], east],
 ])('a second end of an outage awaits the replaced Region (%s) if %s', (...[awaited, , before, replaced]) => {
   const outage = before.reduce(
-    (each, topic) => notePaged(each, { topic, now: minuteMs }),
-    notePaged(undefined, { topic: 'over', now: 0, replaced: east }),
+    (each, topic) => recordOutagePage(each, { topic, now: minuteMs }),
+    recordOutagePage(undefined, { topic: 'over', now: 0, replaced: east }),
   );
-  expect(notePaged(outage, { topic: 'over', now: 2 * minuteMs, replaced }).replaced).toBe(awaited);
+  expect(recordOutagePage(outage, { topic: 'over', now: 2 * minuteMs, replaced }).replaced).toBe(awaited);
 });
 
-const ended = notePaged(notePaged(undefined, { topic: 'began', now: 0 }), { topic: 'over', now: 3 * minuteMs });
+const ended = recordOutagePage(recordOutagePage(undefined, { topic: 'began', now: 0 }), {
+  topic: 'over',
+  now: 3 * minuteMs,
+});
 const down = { isServed: false, since: 9 * minuteMs, now: 9 * minuteMs };
-const relapse = followOutage(ended, down);
-const pagedRelapse = notePaged(relapse, { topic: 'held:', now: 10 * minuteMs });
+const relapse = trackOutage(ended, down);
+const pagedRelapse = recordOutagePage(relapse, { topic: 'held:', now: 10 * minuteMs });
 
 test('a relapse moves the end of an outage only if it was paged', () => {
   const served = { isServed: true, since: 0, now: 12 * minuteMs };
-  const ends = [relapse, pagedRelapse].map((outage) => followOutage(outage, served)?.servedSince);
+  const ends = [relapse, pagedRelapse].map((outage) => trackOutage(outage, served)?.servedSince);
   expect(ends).toEqual([instant(3 * minuteMs), instant(12 * minuteMs)]);
 });
 
 test('a planned move removes the record of its pause, but nothing that is older or was paged', () => {
-  const unpaged = followOutage(undefined, down);
-  expect(duringMove(unpaged, 8 * minuteMs)).toBeUndefined();
-  expect(duringMove(relapse, 8 * minuteMs)).toEqual({ ...ended, revision: expect.any(Number) });
-  expect(duringMove(unpaged, 10 * minuteMs)).toBe(unpaged);
-  for (const outage of [undefined, ended, pagedRelapse]) expect(duringMove(outage, 8 * minuteMs)).toBe(outage);
+  const unpaged = trackOutage(undefined, down);
+  expect(excludeSwitchoverPause(unpaged, 8 * minuteMs)).toBeUndefined();
+  expect(excludeSwitchoverPause(relapse, 8 * minuteMs)).toEqual({ ...ended, revision: expect.any(Number) });
+  expect(excludeSwitchoverPause(unpaged, 10 * minuteMs)).toBe(unpaged);
+  for (const outage of [undefined, ended, pagedRelapse])
+    expect(excludeSwitchoverPause(outage, 8 * minuteMs)).toBe(outage);
 });
 
 test('another failed check does not change an ongoing outage', () => {
-  expect(followOutage(pagedRelapse, { ...down, now: 11 * minuteMs })).toBe(pagedRelapse);
+  expect(trackOutage(pagedRelapse, { ...down, now: 11 * minuteMs })).toBe(pagedRelapse);
 });
 
 test.each<[error: string | undefined, pages: [Topic, ...Topic[]]]>([
@@ -124,7 +128,7 @@ test.each<[isPending: boolean, what: string, outage: Outage, minute: number]>([
 });
 
 test('failed checks are a new outage only if they began after clients were able to write again', () => {
-  expect([minuteMs, minuteMs + 1].map((since) => isAfter(servedAgain, since))).toEqual([false, true]);
+  expect([minuteMs, minuteMs + 1].map((since) => beganAfterRecovery(servedAgain, since))).toEqual([false, true]);
 });
 
 const silent = { since: instant(0), downSince: instant(0), told: [], revision: 1 };
@@ -138,7 +142,7 @@ test.each<[topics: Topic[], what: string, outage: Outage, reason?: string, paged
 ])('with a difference, an outage has the pages %j if %s', (...[topics, , outage, reason, at]) => {
   const pagedAt = at === undefined ? undefined : instant(at);
   const differences = reason === undefined ? undefined : [{ reason, lastSeenAt: instant(minuteMs), pagedAt }];
-  expect(noteDifference(outage, differences).told.map(({ topic }) => topic)).toEqual(topics);
+  expect(recordDifferencePage(outage, differences).told.map(({ topic }) => topic)).toEqual(topics);
 });
 
 test('incidents that no page has resolved stay with the next outage', () => {
@@ -149,7 +153,7 @@ test('incidents that no page has resolved stay with the next outage', () => {
     incidents: ['HELD/1'],
     revision: 1,
   };
-  expect(followOutage(old, { isServed: false, since: now, now })).toMatchObject({
+  expect(trackOutage(old, { isServed: false, since: now, now })).toMatchObject({
     since: instant(now),
     incidents: ['HELD/1'],
   });
@@ -159,7 +163,7 @@ test('an outage without a page is kept until it ends if it inherited an open inc
   const since = new Date(0).toISOString();
   const outage = { since, downSince: since, told: [], incidents: ['HELD'], revision: 1 };
   const check = { isServed: true, since: 0, now: 0 };
-  expect(followOutage(outage, check)).toMatchObject({ servedSince: since, incidents: ['HELD'] });
-  expect(duringMove(outage, 0)).toBe(outage);
-  expect(followOutage({ ...outage, incidents: [] }, check)).toBeUndefined();
+  expect(trackOutage(outage, check)).toMatchObject({ servedSince: since, incidents: ['HELD'] });
+  expect(excludeSwitchoverPause(outage, 0)).toBe(outage);
+  expect(trackOutage({ ...outage, incidents: [] }, check)).toBeUndefined();
 });

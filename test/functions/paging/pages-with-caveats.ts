@@ -1,9 +1,9 @@
-import { findingsOverPage } from '../../../functions/backups/checks/findings-pages.ts';
-import { regionBackPage, regionDownPage, regionOverPage } from '../../../functions/backups/grouping/pages.ts';
+import { findingsResolvedPage } from '../../../functions/backups/checks/findings-pages.ts';
+import { regionBackPage, regionDownPage, regionResolvedPage } from '../../../functions/backups/grouping/pages.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import type { Page } from '../../../functions/contract/page.ts';
-import type { ServiceNote } from '../../../functions/contract/restarts.ts';
-import { overPage } from '../../../functions/paging/pages/outage.ts';
+import type { ServiceRecord } from '../../../functions/contract/restarts.ts';
+import { outageEndedPage } from '../../../functions/paging/pages/outage.ts';
 import * as restarts from '../../../functions/restart/pages.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
@@ -11,18 +11,18 @@ import { ago, east, endpointOf, instant, now, sessions, west } from '../../suppo
 import { answered, counted, denied, withSpare } from '../backups/a-backup.ts';
 import { aNote, aRestart, web } from '../restart/fixtures.ts';
 import {
+  buildOutcomePage,
+  buildResolvedDifferencesPage,
   cache,
   config,
-  differencesOver,
-  ended,
   inOutage,
-  noted,
   pagesByKind,
   planned,
   promoted,
   question,
   served,
   switchedOver,
+  withIncidentKeys,
 } from './a-page-of-each-kind.ts';
 
 const worker = { ...web, service: 'worker' };
@@ -45,19 +45,22 @@ export const unpeered: Config = {
 const lost = assessmentOf();
 const alive = assessmentOf({ confirmations: [confirmation('ownReach', 'up'), confirmation('primaryApi', 'up')] });
 const failover = (parts = {}, assessment = lost): Page =>
-  noted('over', ended({ ...promoted, ...parts }, {}, { state: { run: aRun(), assessment }, cooldownSeconds: 3600 }));
+  withIncidentKeys(
+    'over',
+    buildOutcomePage({ ...promoted, ...parts }, {}, { state: { run: aRun(), assessment }, cooldownSeconds: 3600 }),
+  );
 
-const switchover = ended(switchedOver, planned, {
+const switchover = buildOutcomePage(switchedOver, planned, {
   state: { run: aRun(planned), assessment: alive },
 });
 
 const pause = { gameDay: 'game-day-1', since: instant(ago(100)), until: instant(now + 10_000) };
 const gameDay = { pause, now };
-const over = noted('over', overPage({ ...inOutage, availability: served, until: instant(now) }));
+const over = withIncidentKeys('over', outageEndedPage({ ...inOutage, availability: served, until: instant(now) }));
 
 const listed = { ...web, caches: ['sessions'] } as const;
 const host = { address: `${endpointOf(west)}:6379`, region: west, publishedAt: instant(now), changedAt: instant(now) };
-const subjectOf = (service: ServiceNote, noPathTo?: string): restarts.Subject => ({
+const subjectOf = (service: ServiceRecord, noPathTo?: string): restarts.ServicePageContext => ({
   ...{ cache: 'sessions', region: east, services: [listed], noPathTo },
   note: aNote({ hosts: { sessions: host }, services: { 'production/web': service } }),
 });
@@ -110,29 +113,37 @@ export const pagesWithCaveats: readonly (readonly [string, Page, Config])[] = [
     withServices,
   ],
   ['with services: a resolved outage', over, withServices],
-  ['with services: a completed restart', restarts.followPage(subjectOf(followed), [], []), withServices],
+  ['with services: a completed restart', restarts.servicesUpdatedPage(subjectOf(followed), [], []), withServices],
   ['without a network path: a failover from a lost Region', failover(), unpeered],
   ['without a network path: a switchover', switchover, unpeered],
   ['without a network path: a cache that is down', Object.values(pagesByKind.began)[1] as Page, unpeered],
   ['without a network path: a restore', pick(pagesByKind.restored), unpeered],
-  ['without a network path: a completed restart', restarts.followPage(subjectOf(followed, west), [], []), unpeered],
+  [
+    'without a network path: a completed restart',
+    restarts.servicesUpdatedPage(subjectOf(followed, west), [], []),
+    unpeered,
+  ],
   ...restarts
-    .problemsOf(stuck)
+    .listServiceProblems(stuck)
     .map((each) => ['without a network path: a stuck restart', restarts.problemPage(stuck, each), unpeered] as const),
   ['grouped: a Region outage', regionDown, several],
-  ['grouped: a resolved Region outage', regionOverPage(pair, incident), several],
+  ['grouped: a resolved Region outage', regionResolvedPage(pair, incident), several],
   ['grouped: a Region that recovers after a cutover', regionBack, several],
   ['during a game day: an approval request', { ...question, gameDay }, config],
   ['during a game day: replication has resumed', { ...over, gameDay }, config],
-  ['with another problem: a resolved difference', differencesOver(['RecordConflict'], ['NotRedundant']), config],
+  [
+    'with another problem: a resolved difference',
+    buildResolvedDifferencesPage(['RecordConflict'], ['NotRedundant']),
+    config,
+  ],
   [
     'with another problem: a fixed ECS service',
-    restarts.overPage(subjectOf({}), [wouldFail('web')], [wouldFail('worker')]),
+    restarts.serviceProblemsResolvedPage(subjectOf({}), [wouldFail('web')], [wouldFail('worker')]),
     withServices,
   ],
   [
     'with another problem: a resolved finding',
-    findingsOverPage({ datastore: 'catalog', region: west }, ['RestoreWouldFail'], ['RestoreUntested']),
+    findingsResolvedPage({ datastore: 'catalog', region: west }, ['RestoreWouldFail'], ['RestoreUntested']),
     config,
   ],
 ];

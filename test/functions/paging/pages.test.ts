@@ -1,22 +1,22 @@
 import { expect, test } from '@jest/globals';
 import { withCode } from '../../../functions/contract/error-code.ts';
-import type { Confirmation, Evidence, Verdict } from '../../../functions/contract/evidence.ts';
+import type { Confirmation, Evidence, OutageVerdict } from '../../../functions/contract/evidence.ts';
 import type { Outcome } from '../../../functions/contract/execution.ts';
 import { Acknowledgement } from '../../../functions/contract/operator-parameters.ts';
 import { FailoverRequest } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
-import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
+import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
 import { assessClientAlarms } from '../../../functions/decision/client-alarms.ts';
 import { planChanged } from '../../../functions/decision/recheck.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { situationOf } from '../../../functions/health/situation.ts';
-import { questionPage } from '../../../functions/paging/pages/approval.ts';
+import { determineSituation } from '../../../functions/health/situation.ts';
+import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
 import { differencePage, finishedPage } from '../../../functions/paging/pages/difference.ts';
 import { separationCommand } from '../../../functions/paging/pages/lines.ts';
 import type { Message } from '../../../functions/paging/pages/page.ts';
 import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { reconcileFailingPage, unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { composed, messageOf, printed, saying } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
@@ -73,9 +73,9 @@ const ask = (
   { action = 'promote' as 'promote' | 'separate', detail = undefined as string | undefined, run = aRun() } = {},
 ) => {
   const assessment = assessmentOf(facts, 'ask');
-  const asked = { ...promotionProposed(datastore, assessment), action };
-  const request = requestOf(asked, { owner: 'me', now: new Date(now), seconds: 900 });
-  const page = questionPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
+  const asked = { ...proposePromotion(datastore, assessment), action };
+  const request = buildApprovalRequest(asked, { owner: 'me', now: new Date(now), seconds: 900 });
+  const page = approvalRequestPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
   return { asked, request, ...messageOf(page) };
 };
 /** Returns the requests in a page that an operator can paste. Each is on its own line. */
@@ -181,7 +181,9 @@ const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
   return [ask(facts, { run }).body, messageOf(held).body];
 };
 
-test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict, clientView: Verdict]>([
+test.each<
+  [risks: string[], what: string, ownReach: OutageVerdict, primaryApi: OutageVerdict, clientView: OutageVerdict]
+>([
   [[], 'the primary Region is down', 'down', 'down', 'down'],
   [['waiting'], 'only its cache is down', 'down', 'up', 'down'],
   [['failing over'], 'only replication is broken', 'up', 'up', 'up'],
@@ -420,7 +422,7 @@ test('the page for a separated datastore leads to the rebuild steps, and offers 
 
 test('during an outage, the page advises waiting for a change, and a primary does not show an expected loss', () => {
   const page = (parts: Partial<Evidence>): string =>
-    messageOf(unservedPage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
+    messageOf(unavailablePage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
   expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait a few minutes.*Expected loss/s);
   expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
@@ -430,7 +432,7 @@ test('during an outage, the page advises waiting for a change, and a primary doe
 
 test('a Region that cannot read its own role does not assess its own promotion', () => {
   const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
-  const { body } = messageOf(unservedPage({ ...facts, ...seen, availability: unserved }));
+  const { body } = messageOf(unavailablePage({ ...facts, ...seen, availability: unserved }));
   expect(body).toContain('us-west-2 cannot read its own role');
   expect(body).not.toMatch(/Fail over to|NotPreferred|Expected loss/);
 });
@@ -444,10 +446,10 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
   'a Region in which Reconcile fails says "%s" (%s, %s preferred, %s published)',
   (advice, ...[state, preferred, published]) => {
     const { evidence } = assessmentOf({ preferred });
-    const situation = situationOf({ evidence, published, availability: { state, detail: 'd' } });
+    const situation = determineSituation({ evidence, published, availability: { state, detail: 'd' } });
     const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
     const beside = { ...nothingBeside, unpublished: published === west ? east : undefined };
-    expect(reconcileFailsPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo).toEqual(
+    expect(reconcileFailingPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo).toEqual(
       saying(advice),
     );
   },
@@ -497,7 +499,7 @@ test('without a confirmation, a page does not give a loss limit, and shows the r
   const { decision, evidence } = assessmentOf();
   const availability = { state: 'unknown', detail: 'd' } as const;
   const { body } = messageOf(
-    unservedPage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
+    unavailablePage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
   );
   expect(body).toMatch(/Expected loss: unknown.*\nRisk of failing over.*\nRisk of waiting/);
 });
@@ -514,7 +516,7 @@ test.each([
   const held = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
   const state = { run: aRun({ trigger: 'manual' }), assessment: assessmentOf(known.evidence) };
   for (const { todo, requests = [] } of [
-    unservedPage({ ...facts, decision, ...known }),
+    unavailablePage({ ...facts, decision, ...known }),
     outcomePage({ outcome: held, state, availability: known.availability }),
   ])
     expect([todo, requests]).toEqual([saying(advice), []]);

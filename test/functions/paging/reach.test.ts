@@ -1,15 +1,15 @@
 import { expect, test } from '@jest/globals';
 import {
-  type Listing,
+  describeServicesWithoutPath,
   pathWarning,
-  type Question,
+  type ReachConfig,
+  type ReachQuery,
   serviceWarning,
-  someLackPath,
 } from '../../../functions/paging/lead/reach.ts';
 import { printed } from '../../support/printed.ts';
 import { east, sessions, west } from '../../support/sessions.ts';
 
-const listing = (regions: string[], reachesOthers: boolean): Listing => ({
+const listing = (regions: string[], reachesOthers: boolean): ReachConfig => ({
   ecsServices: Object.fromEntries(regions.map((region) => [region, [{ cluster: 'production', service: 'web' }]])),
   network: Object.fromEntries(
     Object.entries(sessions.network).map(([region, each]) => [region, { ...each, reachesOthers }]),
@@ -17,10 +17,10 @@ const listing = (regions: string[], reachesOthers: boolean): Listing => ({
 });
 const silent = { region: east, state: 'unknown', isSilent: true } as const;
 const idle = { region: west, state: 'follows', isIdle: true } as const;
-const warnings = (cache: Listing, seen: Partial<Question>) =>
+const warnings = (cache: ReachConfig, seen: Partial<ReachQuery>) =>
   (['done', 'offered'] as const).map((stage) => serviceWarning(cache, { stage, to: west, ...seen }));
 
-test.each<[string, Listing, Partial<Question>]>([
+test.each<[string, ReachConfig, Partial<ReachQuery>]>([
   ['none is listed', listing([], false), {}],
   ['one runs alongside the cluster', listing([east, west], false), { services: [silent] }],
   ['one has a path to it', listing([east, west], true), { services: [idle] }],
@@ -29,7 +29,7 @@ test.each<[string, Listing, Partial<Question>]>([
   expect(warnings(cache, seen)).toEqual([undefined, undefined]),
 );
 
-test.each<[string, Listing, Partial<Question>]>([
+test.each<[string, ReachConfig, Partial<ReachQuery>]>([
   ['the services in us-east-1 may have no network path to it', listing([east], false), {}],
   [
     'the services in us-east-1 may be down along with their Region',
@@ -51,13 +51,15 @@ test.each<[string, Listing, Partial<Question>]>([
 test('only gdf, which has read the services, says that some of them lack a path', () => {
   const question = { stage: 'past', to: west } as const;
   expect(
-    [undefined, []].map((services) => someLackPath(listing([east, west], false), { ...question, services })),
+    [undefined, []].map((services) =>
+      describeServicesWithoutPath(listing([east, west], false), { ...question, services }),
+    ),
   ).toEqual([undefined, 'The ECS services in us-east-1 may have no network path to the cache.']);
 });
 
 const apart = listing([], false);
 
-test.each<[string, Listing, Partial<Question>, boolean]>([
+test.each<[string, ReachConfig, Partial<ReachQuery>, boolean]>([
   ['clients leave a Region without a path', apart, { from: east }, true],
   ['that Region may only be cut off', apart, { from: east, origin: 'silent' }, true],
   ['the application may still be in the home Region', { ...apart, home: east }, { from: west }, true],

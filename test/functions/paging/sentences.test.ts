@@ -4,23 +4,23 @@ import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import type { Fence } from '../../../functions/contract/fence.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
-import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
-import { outcomeOf } from '../../../functions/failover/outcome.ts';
+import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
+import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { situationIn } from '../../../functions/health/situation.ts';
+import { situationFromEvidence } from '../../../functions/health/situation.ts';
 import { clientsLine } from '../../../functions/paging/lead/lead.ts';
-import { questionPage } from '../../../functions/paging/pages/approval.ts';
+import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
 import { differencePage, finishedPage, runFailedPage } from '../../../functions/paging/pages/difference.ts';
-import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
+import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { overrideRequest } from '../../../functions/paging/pages/lines.ts';
-import { emptiedPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
+import { emptiedPage, outageEndedPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { problemsOverPage } from '../../../functions/paging/pages/problems-over.ts';
+import { problemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
-import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
-import { unnamed } from '../../../functions/state/principal.ts';
+import { reconcileFailingPage, unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import { namePlaceholder } from '../../../functions/state/principal.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { aFence } from '../../support/fence.ts';
 import { composed, messageOf, printed } from '../../support/printed.ts';
@@ -67,7 +67,7 @@ test.each<[line: string, Partial<Availability>]>([
 const difference = (reason: string, availability: Availability, isDaily = false): Page =>
   differencePage({ ...here, availability }, aProblem(reason, { isDaily }));
 const settled = (reasons: string[], remaining: string[] = [], availability = served): Page =>
-  problemsOverPage({ ...here, clients: availability, about: ['Differences'] })(reasons, remaining);
+  problemsResolvedPage({ ...here, clients: availability, about: ['Differences'] })(reasons, remaining);
 
 test.each<Row>([
   [
@@ -103,8 +103,8 @@ test.each<Row>([
   ['the same, with DNS elsewhere', runFailedPage({ ...here, availability: stranded, failure: 'X' }), { todo: forDns }],
 ])('the page for a difference: %s', expectWords);
 
-const over = (parts: Partial<Parameters<typeof overPage>[0]>): Page =>
-  overPage({ ...inOutage, availability: served, until: instant(now), ...parts });
+const over = (parts: Partial<Parameters<typeof outageEndedPage>[0]>): Page =>
+  outageEndedPage({ ...inOutage, availability: served, until: instant(now), ...parts });
 const emptied = { ...here, availability: served, at: now, shards: ['0', '2'], of: 3 };
 
 test.each<Row>([
@@ -144,16 +144,23 @@ test.each<Row>([
   ],
 ])('the page after an outage: %s', expectWords);
 
-const down = (evidence: Partial<Evidence>, parts: Partial<Parameters<typeof unservedPage>[0]> = {}): Page =>
-  unservedPage({ beside: nothingBeside, ...inOutage, ...assessmentOf(evidence), availability: unserved, ...parts });
+const down = (evidence: Partial<Evidence>, parts: Partial<Parameters<typeof unavailablePage>[0]> = {}): Page =>
+  unavailablePage({ beside: nothingBeside, ...inOutage, ...assessmentOf(evidence), availability: unserved, ...parts });
 const cooling = { lastPromotedAt: ago(60) };
 const noOutageSeen = { badSince: undefined, dataArriving: { verdict: 'unknown', detail: 'd' } } as const;
 const failsThere = { ...confirmation('ownReach', 'unknown'), code: 'FailsThere' } as const;
 const failing = (evidence: Partial<Evidence>): Page => {
   const assessment = assessmentOf(evidence);
   const failure = { since: inOutage.outage, reason: 'InternalServerError', detail: 'd' };
-  const situation = situationIn(assessment.evidence, unserved);
-  return reconcileFailsPage({ beside: nothingBeside, ...here, ...assessment, situation, failure, settings: sessions });
+  const situation = situationFromEvidence(assessment.evidence, unserved);
+  return reconcileFailingPage({
+    beside: nothingBeside,
+    ...here,
+    ...assessment,
+    situation,
+    failure,
+    settings: sessions,
+  });
 };
 
 test.each<Row>([
@@ -203,7 +210,7 @@ type Closing = Partial<Parameters<typeof outcomePage>[0]>;
 /** Returns the page for a run that ends in this state. */
 const closed = (parts: Partial<RunState>, more: Closing = {}, also: Partial<Outcome> = {}): Page => {
   const state = { run: aRun(), ...parts };
-  const outcome = { ...outcomeOf(state, { region: west, closedAt: instant(now) }), ...also };
+  const outcome = { ...buildRunOutcome(state, { region: west, closedAt: instant(now) }), ...also };
   return outcomePage({ outcome, state, availability: unserved, ...more });
 };
 const held = (evidence: Partial<Evidence>, run: Partial<Run> = {}, more: Closing = {}): Page =>
@@ -265,13 +272,17 @@ test.each<Row>([
     failover({ rtoMs: 5000 }, {}, { assessment: assessmentOf(arriving) }),
     { has: 'for at most 5 s' },
   ],
-  ['the approver gave no name', failover({ approvedBy: unnamed }), { has: 'Approved anonymously', lacks: unnamed }],
+  [
+    'the approver gave no name',
+    failover({ approvedBy: namePlaceholder }),
+    { has: 'Approved anonymously', lacks: namePlaceholder },
+  ],
   ['DNS is left, and automation is off', failover({}, {}, withoutDns), { has: 'will not retry until' }],
 ])('the page for a run that moved the primary: %s', expectWords);
 
 const assessment = assessmentOf({}, 'ask');
 const asking = { owner: 'me', now: new Date(now), seconds: 900 };
-const request = requestOf(promotionProposed('sessions', assessment), asking);
+const request = buildApprovalRequest(proposePromotion('sessions', assessment), asking);
 const { epoch } = intent(2);
 const promotion = {
   outcome: 'requested',
@@ -291,12 +302,12 @@ const timedOut = {
 test.each<Row>([
   [
     'an approval request from an anonymous requester',
-    questionPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
+    approvalRequestPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
     { has: 'An operator started this run' },
   ],
   [
     'an approval request about a large loss, with another standby',
-    questionPage({
+    approvalRequestPage({
       ...here,
       run: aRun(),
       assessment: assessmentOf({ target: { faults: [], lossBoundMs: 1_200_000 } }, 'ask'),
@@ -308,7 +319,13 @@ test.each<Row>([
   ],
   [
     'an approval request during an overdue promotion',
-    questionPage({ ...here, run: aRun(), assessment: assessmentOf(changing(now - 400_000)), request, token: 't' }),
+    approvalRequestPage({
+      ...here,
+      run: aRun(),
+      assessment: assessmentOf(changing(now - 400_000)),
+      request,
+      token: 't',
+    }),
     { todo: 'The promotion requested at 11:53:20 UTC is overdue. Contact AWS Support or approve a second attempt' },
   ],
   [
@@ -323,7 +340,7 @@ test.each<Row>([
   ],
 ])('the page for %s', expectWords);
 
-const separation = requestOf({ ...request.asked, action: 'separate' }, asking);
+const separation = buildApprovalRequest({ ...request.asked, action: 'separate' }, asking);
 test.each<[what: string, page: Page, troubles: Partial<Page>]>([
   [
     'a reminder of a separation',
@@ -341,7 +358,7 @@ test('outside an outage, a request with overrides is not called a failover', () 
 });
 
 test('a request value that is not a string appears as JSON in its gdf command', () => {
-  const command = commandOf({ region: west, machine: 'restore', input: { cache: 'catalog', backup: 7 } });
+  const command = toGdfCommand({ region: west, machine: 'restore', input: { cache: 'catalog', backup: 7 } });
   expect(printed(command)).toBe('gdf restore catalog --region us-west-2 --backup 7');
 });
 

@@ -3,8 +3,8 @@ import type { Run } from '../../../functions/contract/execution.ts';
 import { gdfExecutionName } from '../../../functions/contract/execution-name.ts';
 import { gameDayRequester } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
-import { outcomeOf } from '../../../functions/failover/outcome.ts';
-import { whyRunIsSilent } from '../../../functions/paging/should-page.ts';
+import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
+import { getRunSilenceReason } from '../../../functions/paging/should-page.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { aRun, executionOf } from '../../support/run.ts';
 import { instant, now, west } from '../../support/sessions.ts';
@@ -18,7 +18,7 @@ test.each<[silence: string | undefined, what: string, run: Partial<Run>]>([
   ['ReconcilePages', 'it is automatic, although clients cannot write', {}],
 ])('the reason for not paging a run that changed nothing: %s, where %s', (...[silence, , run]) => {
   const state = { run: aRun(run), assessment: assessmentOf() };
-  expect(whyRunIsSilent(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(silence);
+  expect(getRunSilenceReason(state, buildRunOutcome(state, { region: west, closedAt: instant(now) }))).toBe(silence);
 });
 
 test.each<[silence: string | undefined, what: string, parts: Partial<RunState>]>([
@@ -27,5 +27,5 @@ test.each<[silence: string | undefined, what: string, parts: Partial<RunState>]>
   ['ReconcilePages', 'its last check stopped it', { stopped: { Error: 'PlanChanged' } }],
 ])('the reason for not paging an automatic run in an outage: %s, where %s', (silence, _, parts) => {
   const state = { run: aRun(), assessment: assessmentOf(), ...parts };
-  expect(whyRunIsSilent(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(silence);
+  expect(getRunSilenceReason(state, buildRunOutcome(state, { region: west, closedAt: instant(now) }))).toBe(silence);
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { silences, whyNotDue } from '../../../functions/paging/silence.ts';
+import { getProblemSilenceReason, silences } from '../../../functions/paging/silence.ts';
 import { aProblem } from '../../support/problem.ts';
 import { instant, now } from '../../support/sessions.ts';
 
@@ -14,5 +14,7 @@ test.each([
   ['OtherPageTells', aProblem('B', { isMuted: true })],
   ['NotLasting', aProblem('B')],
 ])('a problem that is not due is suppressed with %s', (reason, problem) => {
-  expect(whyNotDue(problem, [{ reason: 'A', lastSeenAt: instant(now), pagedAt: instant(now) }])).toBe(reason);
+  expect(getProblemSilenceReason(problem, [{ reason: 'A', lastSeenAt: instant(now), pagedAt: instant(now) }])).toBe(
+    reason,
+  );
 });

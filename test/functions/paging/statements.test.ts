@@ -1,16 +1,16 @@
 import { expect, test } from '@jest/globals';
-import { advice, gdf, statementsIn, stating } from '../../../functions/contract/advice.ts';
+import { advice, gdf, getStatements, withStatement } from '../../../functions/contract/advice.ts';
 import { statedSeconds, statedTime } from '../../../functions/paging/pages/figures.ts';
-import { dateOf } from '../../../functions/shared/time.ts';
+import { formatDateTime } from '../../../functions/shared/time.ts';
 import { printed } from '../../support/printed.ts';
 import { instant, now } from '../../support/sessions.ts';
 import { restore } from './a-page-of-each-kind.ts';
 
 test('a sentence keeps the statements of its parts, and prints each figure from its value', () => {
   const loss = advice`${statedSeconds('LostLastMs', 31_000)} since ${statedTime('LostSince', instant(0))}`;
-  const sentence = stating('MayLose', advice`Lost: ${loss}. Run ${gdf('status')}`);
+  const sentence = withStatement('MayLose', advice`Lost: ${loss}. Run ${gdf('status')}`);
   expect(printed(sentence)).toBe('Lost: 31 s since 00:00:00 UTC. Run gdf status');
-  expect(statementsIn(sentence)).toEqual([
+  expect(getStatements(sentence)).toEqual([
     { code: 'MayLose' },
     { code: 'LostLastMs', value: 31_000 },
     { code: 'LostSince', value: 0 },
@@ -19,8 +19,11 @@ test('a sentence keeps the statements of its parts, and prints each figure from 
 
 test('the notes of a restore state which data the clients get', () => {
   const dataFrom = instant(now);
-  const { facts } = restore('restored', { dataFrom, notes: [`It is of ${dateOf(dataFrom)}.`, 'It has 3 keys.'] });
-  expect(facts.flatMap(statementsIn)).toEqual([{ code: 'DataFrom', value: now }]);
+  const { facts } = restore('restored', {
+    dataFrom,
+    notes: [`It is of ${formatDateTime(dataFrom)}.`, 'It has 3 keys.'],
+  });
+  expect(facts.flatMap(getStatements)).toEqual([{ code: 'DataFrom', value: now }]);
   const moved = restore('published', { asked: { existing: true }, notes: ['Nothing is copied.'] });
-  expect(moved.facts.flatMap(statementsIn)).toEqual([{ code: 'AllLost' }]);
+  expect(moved.facts.flatMap(getStatements)).toEqual([{ code: 'AllLost' }]);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { pageLines } from '../../../cli/runs/page-lines.ts';
-import { rendered } from '../../../cli/text.ts';
-import { chatForm, pagerForms, plainForm } from '../../../functions/aws/page-forms.ts';
+import { renderLine } from '../../../cli/text.ts';
+import { formatForChat, formatForPager, formatPlain } from '../../../functions/aws/page-formats.ts';
 import { advice, gdf } from '../../../functions/contract/advice.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import { GameDayState } from '../../../functions/contract/game-day.ts';
@@ -19,13 +19,13 @@ const session = { config, flags: ' --deployment staging --profile ops', awsFlags
 /** Returns the text of a page as shown by email, the pager, chat and gdf. */
 const textsOf = (page: Page): readonly string[] => {
   const message = renderPage({ ...page, wakes: true }, config);
-  const [incident] = pagerForms(message, { topicArn: 'arn:aws:sns:us-west-2:1:failover', now: new Date(now) });
+  const [incident] = formatForPager(message, { topicArn: 'arn:aws:sns:us-west-2:1:failover', now: new Date(now) });
   return [
-    plainForm(message).Message,
+    formatPlain(message).Message,
     JSON.parse(incident?.Message ?? '').AlarmDescription,
-    JSON.parse(chatForm(message, config.runbook).Message).content.description,
+    JSON.parse(formatForChat(message, config.runbook).Message).content.description,
     pageLines(page, session)
-      .map((line) => rendered(line, false))
+      .map((line) => renderLine(line, false))
       .join('\n'),
   ];
 };

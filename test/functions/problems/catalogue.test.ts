@@ -1,9 +1,15 @@
 import { expect, test } from '@jest/globals';
-import { differences, findings, type Row, restoreFindings } from '../../../functions/problems/catalogue.ts';
+import {
+  differences,
+  findings,
+  type ProblemDefinition,
+  restoreFindings,
+} from '../../../functions/problems/catalogue.ts';
 import { printed } from '../../support/printed.ts';
 
-const rows = Object.entries<Row>({ ...differences, ...findings, ...restoreFindings });
-const namesOf = (matches: (row: Row) => boolean): string[] => rows.flatMap(([name, row]) => (matches(row) ? name : []));
+const rows = Object.entries<ProblemDefinition>({ ...differences, ...findings, ...restoreFindings });
+const namesOf = (matches: (row: ProblemDefinition) => boolean): string[] =>
+  rows.flatMap(([name, row]) => (matches(row) ? name : []));
 
 test('each row gives operators a task', () => {
   expect(namesOf(({ todo }) => /^(Nothing|Do nothing|No action|Wait)/.test(printed(todo)))).toEqual([]);

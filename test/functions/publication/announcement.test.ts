@@ -1,5 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { falseEpochIn, nextAnnouncement, whyUnannounced } from '../../../functions/publication/announcement.ts';
+import {
+  detectFalseEpoch,
+  findAnnouncementProblem,
+  nextAnnouncement,
+} from '../../../functions/publication/announcement.ts';
 import { formatEpoch, parseEpoch } from '../../../functions/shared/epoch.ts';
 
 const published = { counter: 5, region: 'us-east-2' };
@@ -40,7 +44,7 @@ test.each([
 ])(
   "a key points to the primary only if it contains the primary's Region with an epoch that is at least as high: %j",
   (found, why) => {
-    expect(whyUnannounced(found, published)).toBe(why);
+    expect(findAnnouncementProblem(found, published)).toBe(why);
   },
 );
 
@@ -56,6 +60,6 @@ test.each([
   'a key that is more than an hour ahead of the clock is reported: "%s" with the counter %i',
   (key, counter, facts) => {
     const known = { published: { ...published, counter }, now: Date.parse('2026-01-02T00:00:00Z') };
-    expect(falseEpochIn({ epoch: parseEpoch(key) }, known)?.facts?.length).toBe(facts);
+    expect(detectFalseEpoch({ epoch: parseEpoch(key) }, known)?.facts?.length).toBe(facts);
   },
 );

@@ -5,9 +5,9 @@ import { withCode } from '../../../functions/contract/error-code.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { clientsLine } from '../../../functions/paging/lead/lead.ts';
 import {
-  dnsClientsAfter,
-  dnsClientsFollowing,
-  dnsClientsOf,
+  dnsClientsAfterPass,
+  dnsClientsAfterRun,
+  dnsClientsFromLookups,
   namesToResolve,
 } from '../../../functions/publication/dns-clients.ts';
 import { dnsTodo } from '../../../functions/publication/dns-lines.ts';
@@ -18,7 +18,7 @@ import { name, record, resolving, withTakeover } from '../../support/takeover.ts
 
 const [a, b] = [endpointOf(east), endpointOf(west)];
 const seen = (primary: string, ...answers: Parameters<typeof resolving>) =>
-  dnsClientsOf(withTakeover, { endpoint: primary, resolved: resolving(...answers) });
+  dnsClientsFromLookups(withTakeover, { endpoint: primary, resolved: resolving(...answers) });
 /** Returns the states of the DNS record and the takeover name. */
 const statesOf = (dns: DnsClients | undefined): string | undefined =>
   dns && `${dns.record?.state} ${dns.takeover?.state}`;
@@ -31,7 +31,7 @@ test.each<[string, DnsClients | undefined, string | undefined]>([
   ['the record is deleted', seen(a, 'absent'), 'unresolved unresolved'],
   ['the name is not deployed', seen(a, a, 'absent'), 'right unresolved'],
   ['the resolver fails', seen(a, 'unknown', 'unknown'), undefined],
-  ['there is no record', dnsClientsOf({ dns: 'none' }, { endpoint: a, resolved: [] }), undefined],
+  ['there is no record', dnsClientsFromLookups({ dns: 'none' }, { endpoint: a, resolved: [] }), undefined],
 ])('where DNS points its clients if %s', (_, dns, states) => {
   expect(statesOf(dns)).toBe(states);
 });
@@ -41,7 +41,7 @@ const failure = (code?: 'FlagRaised'): Change => ({
   failed: { Error: 'TimeoutError', Cause: JSON.stringify({ errorMessage: withCode(code, 'no answer') }) },
 });
 const after = (to: string, change: Change, { dns, datastore = withTakeover }: Before = {}) =>
-  dnsClientsAfter(
+  dnsClientsAfterRun(
     {
       publication: [{ record: recordOf(to, 2), version: 2, nudged: [] }, change],
       assessment: { ...assessmentOf(), evidence: { ...justPromotable, dns } },
@@ -68,13 +68,13 @@ test.each<[string, DnsClients | undefined, string]>([
   expect(statesOf(dns)).toBe(states);
 });
 
-test.each<[string, DnsClients | undefined, Parameters<typeof dnsClientsFollowing>[1], string]>([
+test.each<[string, DnsClients | undefined, Parameters<typeof dnsClientsAfterPass>[1], string]>([
   ['changed the record', seen(b, a), { isRecordChanged: true, flag: undefined }, 'following following'],
   ['raised the flag', seen(b, a), { isRecordChanged: false, flag: 'raised' }, 'elsewhere following'],
   ['deleted the flag', seen(a, a, b), { isRecordChanged: false, flag: 'removed' }, 'right following'],
   ['changed only the record', seen(a, b, b), { isRecordChanged: true, flag: undefined }, 'following flagged'],
 ])('where DNS points its clients after a pass that %s', (_, dns, done, states) => {
-  expect(statesOf(dns && dnsClientsFollowing(dns, done))).toBe(states);
+  expect(statesOf(dns && dnsClientsAfterPass(dns, done))).toBe(states);
 });
 
 const cannot = 'cannot reach the primary';
@@ -133,12 +133,12 @@ test.each<[string, Partial<RunState>, string | undefined]>([
     { record: recordOf(west, 2), version: 1, nudged: [] },
     { outcome: 'changed' },
   ];
-  expect(statesOf(dnsClientsAfter({ promotion, publication, ...parts }, sessions))).toBe(states);
+  expect(statesOf(dnsClientsAfterRun({ promotion, publication, ...parts }, sessions))).toBe(states);
 });
 
 test('a correct name stays correct when the DNS record is rewritten', () => {
   const dns: DnsClients = { endpoint: a, record: { name: record, host: a, state: 'right' } };
-  expect(dnsClientsFollowing(dns, { isRecordChanged: true, flag: undefined })).toEqual(dns);
+  expect(dnsClientsAfterPass(dns, { isRecordChanged: true, flag: undefined })).toEqual(dns);
 });
 
 test('the line about stranded clients also mentions a Region with a wrong parameter, and any uncertainty', () => {

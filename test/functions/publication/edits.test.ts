@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { Parameter } from '../../../functions/ports.ts';
-import { review } from '../../../functions/problems/memory.ts';
-import { wakes } from '../../../functions/problems/problem.ts';
-import { editProblems, endpointEdit, plainEdit } from '../../../functions/publication/edits.ts';
+import { reviewAlerts } from '../../../functions/problems/memory.ts';
+import { opensIncident } from '../../../functions/problems/problem.ts';
+import { describeEndpointEdit, describePlainEdits, editProblems } from '../../../functions/publication/edits.ts';
 import { parsePublished } from '../../../functions/state/published-parameter.ts';
 import { foreign } from '../../support/edits.ts';
 import { answered, recordOf } from '../../support/readings.ts';
@@ -15,7 +15,7 @@ test.each([
   ['a plain parameter', { endpoint: undefined, plain: 'd' }, sessions, false],
   ['a plain parameter that ECS services read', { endpoint: undefined, plain: 'd' }, withServices, true],
 ])('an edit of %s is paged, and may open an incident', (_, edits, cache, isWaking) => {
-  expect(editProblems(edits, { cache, standing: undefined }).map(wakes)).toEqual([isWaking]);
+  expect(editProblems(edits, { cache, standing: undefined }).map(opensIncident)).toEqual([isWaking]);
 });
 
 test('a repaired edit stays a problem until its page is sent', () => {
@@ -33,7 +33,7 @@ test.each([
 ])('until the resolution of an edit is paged, only new information is paged again: %s', (_, detail, count) => {
   const before = { reason: 'ParameterEdited', detail, lastSeenAt: instant(now), pagedAt: instant(now) };
   const found = [{ reason: 'ParameterEdited', detail: 'one.example' } as const];
-  expect(review([before], { found, now: new Date(now + 60_000) }).due).toHaveLength(count);
+  expect(reviewAlerts([before], { found, now: new Date(now + 60_000) }).due).toHaveLength(count);
 });
 
 const json = (parts: object) => ({ value: JSON.stringify(recordOf(east, 1, parts)) });
@@ -56,7 +56,7 @@ test.each<[string, Partial<Parameter> | undefined, unknown]>([
   ['a deletion, which has no host', undefined, undefined],
 ])('the message about the endpoint parameter after %s', (_, stored, expected) => {
   const own = parsePublished(answered(stored && { value: '', version: 1, ...stored }), 'sessions');
-  expect(endpointEdit('sessions', own, () => true)).toEqual(expected);
+  expect(describeEndpointEdit('sessions', own, () => true)).toEqual(expected);
 });
 
 const [earlier, publishedAt, later] = [-1000, 0, 1000].map((ms) => new Date(now + ms));
@@ -86,5 +86,5 @@ test.each<[string, string, Partial<Parameter> | undefined, unknown]>([
   ['the id, which changes with the configuration', 'cluster-id', { changedAt: later }, undefined],
 ])('the message about a plain parameter that differs: %s', (_, member, stored, expected) => {
   const copy = { name: `/failover/sessions/${member}`, found: stored && { value: foreign, version: 2, ...stored } };
-  expect(plainEdit([copy], { datastore: 'sessions', publishedAt })).toEqual(expected);
+  expect(describePlainEdits([copy], { datastore: 'sessions', publishedAt })).toEqual(expected);
 });

@@ -4,12 +4,12 @@ import type { DnsClients, DnsName } from '../../../functions/contract/dns-client
 import type { Intent } from '../../../functions/contract/journal.ts';
 import { plannedFlag } from '../../../functions/failover/dry-run.ts';
 import {
+  checkTakeoverEndpoint,
   type FlagInput,
   type FlagOutcome,
   flagDifference,
   isFlagObsolete,
   needsFlag,
-  wrongEndpoint,
 } from '../../../functions/publication/flag.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -166,7 +166,7 @@ test('a dry run outside the takeover Region does not list a call for a flag that
 });
 
 test('the endpoint of a takeover is wrong if ElastiCache reports none', () => {
-  expect(wrongEndpoint({ name: 'cache.example.internal', region: west, endpoint: endpointOf(west) }, {})).not.toContain(
-    'undefined',
-  );
+  expect(
+    checkTakeoverEndpoint({ name: 'cache.example.internal', region: west, endpoint: endpointOf(west) }, {}),
+  ).not.toContain('undefined');
 });

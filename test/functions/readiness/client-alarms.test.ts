@@ -1,7 +1,7 @@
 import type { MetricAlarm } from '@aws-sdk/client-cloudwatch';
 import { expect, test } from '@jest/globals';
 import { compositeView, logView, metricView } from '../../../functions/aws/alarm-view.ts';
-import { whyUnusable } from '../../../functions/readiness/client-alarms.ts';
+import { findClientAlarmProblem } from '../../../functions/readiness/client-alarms.ts';
 import type { ClientAlarm } from '../../../functions/state/observation.ts';
 import type { AlarmView } from '../../../functions/views.ts';
 import { answered, failed } from '../../support/readings.ts';
@@ -45,9 +45,9 @@ test.each<[what: string, ClientAlarm, why: RegExp]>([
   ],
   ['includes alarms that could not be read', read(composite, failed('dark')), /^$/],
 ])('whether a client alarm can confirm an outage, if it %s', (_, alarm, why) => {
-  expect(whyUnusable(alarm, { name: 'a', mayLackData: false }) ?? '').toMatch(why);
+  expect(findClientAlarmProblem(alarm, { name: 'a', mayLackData: false }) ?? '').toMatch(why);
 });
 
 test('a client alarm needs no data right after a deployment', () => {
-  expect(whyUnusable(read(empty), { name: 'a', mayLackData: true })).toBeUndefined();
+  expect(findClientAlarmProblem(read(empty), { name: 'a', mayLackData: true })).toBeUndefined();
 });

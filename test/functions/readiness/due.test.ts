@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
 import { checksDue } from '../../../functions/readiness/due.ts';
-import { epochOfMove } from '../../../functions/shared/epoch.ts';
+import { cutoverEpoch } from '../../../functions/shared/epoch.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, primaryLost, recordOf } from '../../support/readings.ts';
 import { ago, east, groupView, instant, west } from '../../support/sessions.ts';
 
 /** Another Region became the primary this many seconds ago. */
 const moved = (seconds: number): Partial<Observation> => {
-  const { counter } = epochOfMove(undefined, { region: east, unread: [], at: ago(seconds) });
+  const { counter } = cutoverEpoch(undefined, { region: east, unread: [], at: ago(seconds) });
   return {
     published: new Map([[west, answered(recordOf(east, counter))]]),
     groups: new Map([east, west].map((region) => [region, answered(groupView(east))])),

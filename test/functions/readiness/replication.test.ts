@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { ShardMemory } from '../../../functions/contract/journal.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { isLoadingAfterStop } from '../../../functions/decision/replication.ts';
-import { blindness } from '../../../functions/health/blindness.ts';
+import { findBlindnessReason } from '../../../functions/health/blindness.ts';
 import { replicationFindings } from '../../../functions/readiness/replication.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -49,8 +49,8 @@ test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>
   ['a long load is found even if the cluster lists no shard', unlisted, [], /loading/],
   ['a long first load is found', cache([loading], { heartbeatMovedAt: undefined }), [], /loading/],
   ['a stop is found without a published primary', { ...silentFor(130), published: new Map() }, [], /from the primary/],
-])('%s', (_, observation, ofPrimary, found) => {
-  const findings = replicationFindings(observation, { known: [], ofPrimary });
+])('%s', (_, observation, primaryShards, found) => {
+  const findings = replicationFindings(observation, { known: [], primaryShards });
   expect(findings.map(({ reason, detail }) => `${reason}: ${detail}`).join()).toMatch(found);
 });
 
@@ -66,7 +66,7 @@ test.each<[what: string, Observation, findings: object[]]>([
     [{ ...stopped, detail: expect.stringContaining('behind') }],
   ],
 ])('the finding that replication stopped %s', (_, observation, findings) => {
-  expect(replicationFindings(observation, { known: [stopped], ofPrimary: [] })).toEqual(findings);
+  expect(replicationFindings(observation, { known: [stopped], primaryShards: [] })).toEqual(findings);
 });
 
 test('loading prolongs a replication stop for the alarm, but does not start one', () => {
@@ -76,5 +76,5 @@ test('loading prolongs a replication stop for the alarm, but does not start one'
 });
 
 test('a secondary that is loading does not also trigger probe-ran', () => {
-  for (const { touch } of [cache([loading]), unlisted]) expect(blindness('SECONDARY', touch)).toBeUndefined();
+  for (const { touch } of [cache([loading]), unlisted]) expect(findBlindnessReason('SECONDARY', touch)).toBeUndefined();
 });

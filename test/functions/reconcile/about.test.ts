@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { About } from '../../../functions/contract/between-regions.ts';
+import { RegionInfo } from '../../../functions/contract/between-regions.ts';
 import { aboutThisRegion } from '../../../functions/reconcile/about.ts';
 import { ago, config, configWith, instant, now, west } from '../../support/sessions.ts';
 
 const received = (...given: Parameters<typeof aboutThisRegion>) =>
-  About.parse(JSON.parse(JSON.stringify(aboutThisRegion(...given))));
+  RegionInfo.parse(JSON.parse(JSON.stringify(aboutThisRegion(...given))));
 
 test('a healthy Region describes only its deployment', () => {
   expect(received({ config, region: west }, { memory: undefined, now })).toEqual({

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { assessObservation } from '../../../functions/health/assessed.ts';
-import { signsSeen } from '../../../functions/health/signs.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
+import { signalsFromObservation } from '../../../functions/health/signals.ts';
 import { clientsLine } from '../../../functions/paging/lead/lead.ts';
-import { dnsClientsIn } from '../../../functions/publication/dns-clients.ts';
-import { editedParameters } from '../../../functions/reconcile/moved-by-others.ts';
+import { observeDnsClients } from '../../../functions/publication/dns-clients.ts';
+import { editedParameters } from '../../../functions/reconcile/external-changes.ts';
 import { noticeDifference } from '../../../functions/reconcile/unsettled.ts';
-import { epochOfRun } from '../../../functions/state/next-epoch.ts';
+import { chooseRunEpoch } from '../../../functions/state/next-epoch.ts';
 import { foreign, judged } from '../../support/edits.ts';
 import { passOver } from '../../support/pass.ts';
 import { answered, failed, recordOf, touchAnswer } from '../../support/readings.ts';
@@ -100,8 +100,8 @@ test('a refuted value does not block a failover and is outranked by it, and its 
   });
   const { evidence } = assessObservation(observation, undefined);
   expect([evidence.separated, evidence.unjournaled]).toEqual([undefined, undefined]);
-  expect([evidence.proposedEpoch?.counter, epochOfRun(observation, []).counter]).toEqual([10, 10]);
-  expect(signsSeen(judged({ theirs: higher }), evidence).misled).toEqual([east]);
+  expect([evidence.proposedEpoch?.counter, chooseRunEpoch(observation, []).counter]).toEqual([10, 10]);
+  expect(signalsFromObservation(judged({ theirs: higher }), evidence).misled).toEqual([east]);
 });
 
 test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
@@ -121,7 +121,7 @@ test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
 test('no page presents an unknown host as the DNS target', () => {
   const names = [{ name: 'sessions.example.internal', outcome: 'found' as const, cname: 'old.host', txt: [] }];
   const facts = { mine: recordOf(east, 2, { primary: foreign }), rest: { touch: answered(touchAnswer({ names })) } };
-  expect(dnsClientsIn(judged(facts))?.endpoint).toBe(endpointOf(east));
+  expect(observeDnsClients(judged(facts))?.endpoint).toBe(endpointOf(east));
 });
 
 test.each([

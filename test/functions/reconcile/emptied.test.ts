@@ -1,7 +1,12 @@
 import { expect, test } from '@jest/globals';
 import example from '../../../failover.config.ts';
 import { emptiedPage } from '../../../functions/paging/pages/outage.ts';
-import { backupsAtStake, copiedLoss, freshLosses, newlyEmptied } from '../../../functions/reconcile/emptied.ts';
+import {
+  findEmptiedShards,
+  freshLosses,
+  getReplicatedLoss,
+  listAffectedBackups,
+} from '../../../functions/reconcile/emptied.ts';
 import { rememberRole } from '../../../functions/reconcile/memory.ts';
 import { messageOf } from '../../support/printed.ts';
 import { primaryLost, probeMemory } from '../../support/readings.ts';
@@ -16,14 +21,14 @@ test.each([
 ])('a loss of keys is reported once: %s', (_, emptiedNotedAt, emptied) => {
   const shards = [ago(600), ago(10), ago(86_400), undefined].map((emptiedAt, at) => ({ shard: `${at}`, emptiedAt }));
   const look = primaryLost({ probe: probeMemory({ shards }) });
-  expect(newlyEmptied({ observation: look, memory: { ...memory(1), emptiedNotedAt } })).toEqual(
+  expect(findEmptiedShards({ observation: look, memory: { ...memory(1), emptiedNotedAt } })).toEqual(
     emptied && { ...emptied, isFlush: false, notedAt: look.readAt },
   );
 });
 
 test('a flush is reported once, and does not hide a restart immediately after it', () => {
   const newsOf = (shard: object, emptiedNotedAt?: number) =>
-    newlyEmptied({
+    findEmptiedShards({
       observation: primaryLost({ probe: probeMemory({ shards: [{ shard: '0', flushedAt: ago(30), ...shard }] }) }),
       memory: { ...memory(1), emptiedNotedAt },
     });
@@ -37,20 +42,20 @@ test("a secondary records its primary's loss, but an old primary does not record
   const at = ago(10);
   const observation = primaryLost({ probe: probeMemory({ shards: [{ shard: '0', emptiedAt: at, flushedAt: at }] }) });
   const secondary = { ...memory(1), ...rememberRole(undefined, observation) };
-  expect(copiedLoss({ observation, memory: secondary }, { at })).toMatchObject({ isFlush: true });
+  expect(getReplicatedLoss({ observation, memory: secondary }, { at })).toMatchObject({ isFlush: true });
   const replaced = { ...secondary, secondaryAtEpoch: { counter: 0, region: home } };
-  expect(copiedLoss({ observation, memory: replaced }, { at })).toBeUndefined();
+  expect(getReplicatedLoss({ observation, memory: replaced }, { at })).toBeUndefined();
 });
 
 const atStake = (region: string, flushedOnPurpose = false) => {
   const replicationGroups = { ...catalog.replicationGroups, [home]: 'sessions-use1' };
   const config = { ...example, backups: { catalog, copy: { ...catalog, replicationGroups, flushedOnPurpose } } };
-  return backupsAtStake({ config, region }, { datastore: 'sessions', isFlush: true });
+  return listAffectedBackups({ config, region }, { datastore: 'sessions', isFlush: true });
 };
 
 test('a flush concerns the backups of its datastore, unless it is on purpose', () => {
   const without = { config: { ...example, backups: undefined }, region: home };
-  expect(backupsAtStake(without, { datastore: 'sessions', isFlush: false })).toEqual([]);
+  expect(listAffectedBackups(without, { datastore: 'sessions', isFlush: false })).toEqual([]);
   expect([atStake(away), atStake('eu-west-1'), atStake(away, true)]).toMatchObject([
     [{ name: 'copy', maker: away }],
     [{ name: 'copy', maker: home }],

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
-import type { Inability } from '../../../functions/contract/journal.ts';
-import { lastingInability, whyUnable } from '../../../functions/decision/candidate.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
-import { ownInability, preferredInability } from '../../../functions/reconcile/inability.ts';
+import type { Ineligibility } from '../../../functions/contract/journal.ts';
+import { findIneligibilityReason, persistentIneligibility } from '../../../functions/decision/candidate.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
+import { getLocalInability, preferredInability } from '../../../functions/reconcile/inability.ts';
 import { pagesAfterMs } from '../../../functions/reconcile/outage-ongoing.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { justPromotable } from '../../support/evidence.ts';
@@ -17,8 +17,8 @@ const noted = (region: string, [first, last]: readonly [number, number]) => ({
   ...{ datastore: 'sessions', sawItselfSecondary: true, attempts: 0 },
   inabilities: [{ region, detail: 'it was unfit', seenAt: ago(last), countsFrom: ago(first - 45) }],
 });
-const told = (found: Inability | undefined, region: string) =>
-  lastingInability({ inabilities: found ? [found] : [] }, { region, now });
+const told = (found: Ineligibility | undefined, region: string) =>
+  persistentIneligibility({ inabilities: found ? [found] : [] }, { region, now });
 
 const cacheOf = (local: { reach: 'alive' | 'unreachable'; refusal?: string }) => ({
   touch: answered(touchAnswer({ local: { ...local, shards: [] } })),
@@ -41,7 +41,7 @@ test.each<[what: string, parts: Partial<Observation>, seenSecondsAgo: number, re
 ])("a Region's report on itself if %s", (_, parts, seconds, reported) => {
   const memory = noted(west, [seconds, seconds]);
   const { evidence } = assessObservation(primaryLost(parts), memory);
-  expect(told(ownInability(evidence, { memory, policy: sessions.policy }), west)).toBe(reported);
+  expect(told(getLocalInability(evidence, { memory, policy: sessions.policy }), west)).toBe(reported);
 });
 
 test.each<[what: string, facts: Partial<Evidence>, obstacle: string, reported: string | undefined]>([
@@ -77,7 +77,9 @@ test.each<[what: string, facts: Partial<Evidence>, obstacle: string, reported: s
   ],
 ])('the report of a standby with a working cache if %s', (_, facts, reason, reported) => {
   const memory = { ...noted(west, [60, 60]), obstacles: [{ reason, detail: 'no data' }] };
-  expect(told(ownInability({ ...justPromotable, ...facts }, { memory, policy: sessions.policy }), west)).toBe(reported);
+  expect(told(getLocalInability({ ...justPromotable, ...facts }, { memory, policy: sessions.policy }), west)).toBe(
+    reported,
+  );
 });
 
 type Answer = Parameters<typeof preferredInability>[0];
@@ -103,7 +105,7 @@ test.each<[what: string, parts: Partial<Observation>, why: RegExp | undefined]>(
   ['was ineligible long ago', { memory: noted(third, [600, 300]) }, undefined],
   ['responds, while this Region was ineligible', { memory: noted(west, [120, 60]), hasWitness: false }, undefined],
 ])('whether a run waits for a preferred Region that %s', (_, parts, why) => {
-  expect(whyUnable(primaryLost(parts), third)).toEqual(why && expect.stringMatching(why));
+  expect(findIneligibilityReason(primaryLost(parts), third)).toEqual(why && expect.stringMatching(why));
 });
 
 test.each<[what: string, facts: { preferred: string; preferredUnable?: string }, minutes: number]>([

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { wakes } from '../../../functions/problems/problem.ts';
+import { opensIncident } from '../../../functions/problems/problem.ts';
 import { lacksOnlyReplaced, withKnownCauses } from '../../../functions/reconcile/known-causes.ts';
 import { aProblem } from '../../support/problem.ts';
 import { answered, probeMemory, recordOf } from '../../support/readings.ts';
@@ -27,7 +27,7 @@ const isWaking = (reason: Parameters<typeof aProblem>[0], { facts = {}, theirs =
         theirs.map((all, index) => [`region-${index}`, all.map((each) => ({ reason: each, detail: 'd' }))]),
       ),
     },
-  }).some(wakes);
+  }).some(opensIncident);
 
 test.each([
   [false, 'the cache has not responded since it was replaced', {}],

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { lastPagedAt } from '../../../functions/problems/memory.ts';
-import { failedAgain, withFailure } from '../../../functions/reconcile/memory.ts';
-import type { Failing } from '../../../functions/reconcile/pass.ts';
+import { addFailedPass, withFailure } from '../../../functions/reconcile/memory.ts';
+import type { FailureStreak } from '../../../functions/reconcile/pass.ts';
 import { instant, now } from '../../support/sessions.ts';
 import { memory } from '../../support/standing.ts';
 
@@ -10,8 +10,8 @@ test.each([
   [[0, 120], 120],
   [[0, 55, 110], 110],
 ])('passes that failed at %j s count as paged once the alarm has fired: at %s s', (seconds, pagedAfter) => {
-  const failing = seconds.reduce<Failing | undefined>(
-    (before, second) => failedAgain(before, { error: new RangeError('why'), now: now + second * 1000 }),
+  const failing = seconds.reduce<FailureStreak | undefined>(
+    (before, second) => addFailedPass(before, { error: new RangeError('why'), now: now + second * 1000 }),
     undefined,
   );
   expect(lastPagedAt(withFailure(memory(1), failing), 'RangeError')).toBe(

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { primaryDown } from '../../../functions/health/alarm-trigger.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
+import { evaluatePrimaryDown } from '../../../functions/health/alarm-trigger.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import type { AlarmView } from '../../../functions/ports.ts';
-import { outageIn } from '../../../functions/reconcile/retrigger.ts';
+import { detectOutage } from '../../../functions/reconcile/retrigger.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import {
   answered,
@@ -43,7 +43,7 @@ test.each<[seen: 'seen' | 'not' | 'unknown', why: string, Partial<Observation>, 
 ])('an outage is evaluated as "%s": %s', (seen, _, parts, downFor = 0) => {
   const downSince = instant(ago(downFor));
   const look = { policy: sessions.policy, downSince, now: new Date(now) };
-  expect(outageIn(assessObservation(primaryLost(parts), undefined), look).seen).toBe(seen);
+  expect(detectOutage(assessObservation(primaryLost(parts), undefined), look).seen).toBe(seen);
 });
 
 test.each<[isReady: boolean, why: string, Partial<Observation>]>([
@@ -53,7 +53,7 @@ test.each<[isReady: boolean, why: string, Partial<Observation>]>([
   [false, 'data arrives', touched(moving)],
 ])('a run may start immediately: %s, because %s', (isReady, _, parts) => {
   const look = { policy: sessions.policy, downSince: undefined, now: new Date(now) };
-  expect(outageIn(assessObservation(primaryLost(parts), undefined), look).isReady).toBe(isReady);
+  expect(detectOutage(assessObservation(primaryLost(parts), undefined), look).isReady).toBe(isReady);
 });
 
 type Parts = Partial<AlarmView> | 'missing';
@@ -83,5 +83,5 @@ test.each<[holds: boolean, why: string, data?: Parts, reach?: Parts]>([
     ...(reach === 'missing' ? [] : [metricAlarm('failover-sessions-primary-reachable', reach)]),
     ...(data === 'missing' ? [] : [metricAlarm('failover-sessions-data-arriving', data)]),
   ];
-  expect(primaryDown('sessions', alarms, now)).toEqual({ holds, detail: expect.any(String) });
+  expect(evaluatePrimaryDown('sessions', alarms, now)).toEqual({ holds, detail: expect.any(String) });
 });

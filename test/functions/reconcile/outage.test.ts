@@ -1,19 +1,19 @@
 import { expect, test } from '@jest/globals';
 import type { Incident, Outage } from '../../../functions/contract/journal.ts';
-import { requestOf } from '../../../functions/decision/approval.ts';
+import { buildApprovalRequest } from '../../../functions/decision/approval.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import { isPageDue } from '../../../functions/paging/repeat.ts';
-import { nameOf } from '../../../functions/problems/problem.ts';
+import { getAlertName } from '../../../functions/problems/problem.ts';
 import { hold } from '../../../functions/reconcile/action.ts';
-import { problemsOf, remindersOf } from '../../../functions/reconcile/differences.ts';
-import { progressOf, rememberPass } from '../../../functions/reconcile/memory.ts';
+import { findObsoleteRequestOwner } from '../../../functions/reconcile/approval-request.ts';
+import { listFailoverReminders, listPassProblems } from '../../../functions/reconcile/differences.ts';
+import { getIntentProgress, rememberPass } from '../../../functions/reconcile/memory.ts';
 import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
-import { whileDown } from '../../../functions/reconcile/outage-ongoing.ts';
-import { emptiedSince } from '../../../functions/reconcile/outage-over.ts';
-import type { Applied, DuePage } from '../../../functions/reconcile/pass.ts';
-import { mootQuestionOf } from '../../../functions/reconcile/question.ts';
-import { timeOf } from '../../../functions/shared/time.ts';
-import { isQuestionMoot } from '../../../functions/state/claim.ts';
+import { emptiedSince } from '../../../functions/reconcile/outage-ended.ts';
+import { planOngoingOutagePage } from '../../../functions/reconcile/outage-ongoing.ts';
+import type { AppliedPass, DuePage } from '../../../functions/reconcile/pass.ts';
+import { formatTime } from '../../../functions/shared/time.ts';
+import { isApprovalObsolete } from '../../../functions/state/claim.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import type { CallResult, GroupView } from '../../../functions/views.ts';
 import { passOver } from '../../support/pass.ts';
@@ -44,7 +44,7 @@ const duePage = (...given: Parameters<typeof dueOutagePage>): DuePage | undefine
   const due = dueOutagePage(...given);
   return typeof due === 'string' ? undefined : due;
 };
-const lost = (parts: Partial<Observation> = {}, rest: Partial<Applied> = {}) => passOver(primaryLost(parts), rest);
+const lost = (parts: Partial<Observation> = {}, rest: Partial<AppliedPass> = {}) => passOver(primaryLost(parts), rest);
 const groups = (mine: CallResult<GroupView>, theirs = mine) => ({
   groups: new Map([
     [west, mine],
@@ -58,7 +58,7 @@ const knowing = (reason: string, seconds: number) => ({
 
 const asking = journal({
   claim: claimBy('run-1', { yielding: true }),
-  approval: requestOf(
+  approval: buildApprovalRequest(
     { action: 'promote', datastore: 'sessions', target: west, epoch: 2, waives: [], lossBoundMs: 0 },
     { owner: 'run-1', now: new Date(ago(500)), seconds: 900 },
   ),
@@ -68,7 +68,7 @@ const elsewhere = { ...groups(seen(east)), published: new Map([[west, answered(r
 const disputed = { ...elsewhere, ...groups(seen(east), seen(west)) };
 const unpublished = 'held:PrimaryUnpublished';
 
-test.each<[topic: string | undefined, what: string, Applied, outage?: Outage]>([
+test.each<[topic: string | undefined, what: string, AppliedPass, outage?: Outage]>([
   ['held', 'nobody was paged', lost(), { ...down(), downSince: undefined }],
   [undefined, 'a run failed recently', lost(), down(paged('failed:X', 500))],
   ['held', 'a run failed an hour ago', lost(), down(paged('failed:X', 3600))],
@@ -105,25 +105,30 @@ const expired = (isClaimed: boolean) => {
   return lost({ automation: 'approve', ...journal({ ...asking.incident, approval }) }, { isClaimed });
 };
 const moving = lost({ automation: 'observe', ...groups(answered(groupView(east, 'modifying'))) });
-const off = (parts: Partial<Applied> = {}) => lost({ automation: 'observe' }, parts);
+const off = (parts: Partial<AppliedPass> = {}) => lost({ automation: 'observe' }, parts);
 
-test.each<[page: Partial<DuePage> | undefined, what: string, Applied, Outage]>([
-  [{ wakesAgain: true }, 'it has been worse for the persistence', off(), worse(120)],
+test.each<[page: Partial<DuePage> | undefined, what: string, AppliedPass, Outage]>([
+  [{ opensNewIncident: true }, 'it has been worse for the persistence', off(), worse(120)],
   [undefined, 'it has only just become worse', off(), worse(5)],
   [undefined, 'it is worse, and a run is about to act', lost(), worse(120)],
-  [{ wakesAgain: true, topic: 'question' }, 'it is worse while an approval request is open', lost(asking), worse(400)],
+  [
+    { opensNewIncident: true, topic: 'question' },
+    'it is worse while an approval request is open',
+    lost(asking),
+    worse(400),
+  ],
   [{ topic: 'held:AutomationOff' }, 'a run would hold', off(), { ...down(), downSince: at(120) }],
   [undefined, 'an approval request has just expired', expired(true), down(paged('question', 500))],
   [{ topic: 'held:' }, 'its run has ended too', expired(false), down(paged('question', 500))],
   [undefined, 'a change is in progress and is not overdue', moving, { ...down(), downSince: at(130) }],
-  [{ wakesAgain: true }, 'it is worse during a change', moving, worse(120)],
+  [{ opensNewIncident: true }, 'it is worse during a change', moving, worse(120)],
   [undefined, 'a run has just been started', off({ retrigger: { attempts: 1, lastAttemptAt: at(0) } }), down()],
 ])('a pass pages %j if %s', (page, _, applied, outage) => {
   expect(duePage(applied, { outage, now })).toEqual(page && expect.objectContaining(page));
 });
 
 /** us-west-2 is the primary, and accepts writes. */
-const served = (facts: Facts = {}, parts: Partial<Applied> = {}) => {
+const served = (facts: Facts = {}, parts: Partial<AppliedPass> = {}) => {
   const mine = recordOf(west, 2);
   return passOver(observation({ own: seen(west), other: seen(west), mine, theirs: mine, ...facts }), parts);
 };
@@ -140,13 +145,13 @@ test.each<[run: string | undefined, what: string, parts: Partial<Incident>, isSe
   [undefined, 'that is noted', { outage: over(), claim: claimBy('run-1', { yielding: true, mootAt: at(9) }) }],
 ])('a pass treats the approval request of %s as obsolete if %s', (...[run, , parts, isServed = true]) => {
   const rest = journal({ ...asking.incident, ...parts });
-  expect(mootQuestionOf(isServed ? served({ rest }) : lost(rest), now)).toBe(run);
+  expect(findObsoleteRequestOwner(isServed ? served({ rest }) : lost(rest), now)).toBe(run);
 });
 
 test('an approval request becomes obsolete through the record on its claim, not through a page, and a later request from the run does not', () => {
   const noted = (seconds: number) => ({ claim: claimBy('run-1', { yielding: true, mootAt: at(seconds) }) });
   const parts = [noted(400), noted(600), { outage: over(paged('over', 400)) }];
-  expect(parts.map((part) => isQuestionMoot({ ...asking.incident, ...part }))).toEqual([true, false, false]);
+  expect(parts.map((part) => isApprovalObsolete({ ...asking.incident, ...part }))).toEqual([true, false, false]);
 });
 
 const ofCall = (parts: Parameters<typeof intent>[1] = {}) =>
@@ -155,7 +160,7 @@ const wasAhead = ofCall({ aheadAt: at(50), publishedAt: at(50) });
 const isAhead = { ahead: { from: east, aheadAt: at(0) } };
 const emptyHold = { action: hold('CameBackEmpty', 'd') };
 
-test.each<[noted: string[], what: string, Applied]>([
+test.each<[noted: string[], what: string, AppliedPass]>([
   [[], 'there is no intent', lost()],
   [['aheadAt'], 'the cache is ahead of the API', served({ rest: { ...ofCall(), ...isAhead } })],
   [[], 'that is recorded', served({ rest: { ...wasAhead, ...isAhead } })],
@@ -165,7 +170,7 @@ test.each<[noted: string[], what: string, Applied]>([
   [['refusedAt'], 'the call of a run that has ended had no effect', lost(ofCall(), { intentOwner: 'dead' })],
   [[], 'that run still waits', lost(ofCall(), { intentOwner: 'alive' })],
 ])('a pass records %j on the intent if %s', (noted, _, pass) => {
-  expect(Object.keys(progressOf(pass))).toEqual(noted);
+  expect(Object.keys(getIntentProgress(pass))).toEqual(noted);
 });
 
 test.each([
@@ -175,14 +180,14 @@ test.each([
   ['X', 'an operator has switched back', recordOf(east, 3)],
 ])('if the change ends with the old primary after an early publication, %s is paged when %s', (reason, _, record) => {
   const pass = lost({ ...wasAhead, published: new Map([[west, answered(record)]]) });
-  const [difference] = problemsOf(pass, { unsettled: aProblem('X'), now: new Date(now) });
-  expect(difference && nameOf(difference)).toBe(reason);
+  const [difference] = listPassProblems(pass, { unsettled: aProblem('X'), now: new Date(now) });
+  expect(difference && getAlertName(difference)).toBe(reason);
 });
 
 test('with automation off, the command for an outage overrides the confirmations that are unavailable', () => {
   const unconfirmed = { automation: 'off', witness: new Map(), clientAlarms: [], hasWitness: false } as const;
   const datastore = { ...primaryLost().datastore, clientAlarms: [] };
-  const [difference] = problemsOf(lost({ ...unconfirmed, datastore }), {
+  const [difference] = listPassProblems(lost({ ...unconfirmed, datastore }), {
     unsettled: undefined,
     now: new Date(now),
   });
@@ -205,7 +210,7 @@ const leadsEast = {
 } as const;
 const ended = { ...over(began, paged('over', 50)), replaced: east };
 
-test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
+test.each<[what: string, AppliedPass, Outage, news: Partial<DuePage> | undefined]>([
   ['its end is paged', served(), over(began), { topic: 'over' }],
   [
     'its end is paged while no parameter can be read',
@@ -251,7 +256,7 @@ test.each([
 ])('the end of an outage mentions the time of a promotion that only the parameter shows: %s', (isNamed, told) => {
   const mine = recordOf(west, 2, { promotedAt: at(283) });
   const news = duePage(served({ mine, theirs: mine }), { outage: over(...told), now });
-  expect(JSON.stringify(news?.page).includes(timeOf(at(283)))).toBe(isNamed);
+  expect(JSON.stringify(news?.page).includes(formatTime(at(283)))).toBe(isNamed);
 });
 
 test.each([
@@ -273,7 +278,7 @@ const separated = {
 
 const unpublishedHere = observation({ mine: 'none', theirs: 'none', rest: { probe: undefined } });
 
-test.each<[isNoted: boolean, what: string, Applied]>([
+test.each<[isNoted: boolean, what: string, AppliedPass]>([
   [true, 'the primary is lost', lost()],
   [false, 'a switchover is in progress here', lost(switching, { isClaimed: true })],
   [true, 'the run of a switchover has died', lost(switching)],
@@ -288,8 +293,8 @@ test.each<[isNoted: boolean, what: string, Applied]>([
     passOver(unpublishedHere, { action: hold('Unconfirmed', 'd') }),
   ],
   [true, 'nothing was ever published, and checks fail', lost({ published: unpublishedHere.published })],
-])('an outage is recorded: %s, if %s', (isNoted, _, applied) => {
-  expect(nextOutage(applied, now) !== undefined).toBe(isNoted);
+])('an outage is recorded: %s, if %s', (isRecorded, _, applied) => {
+  expect(nextOutage(applied, now) !== undefined).toBe(isRecorded);
 });
 
 test('after the end was paged, and the return of the replaced Region, the end is not paged again', () => {
@@ -301,7 +306,7 @@ test.each([
   [3600, undefined],
 ])('%i s after the page for a failover, a DNS record that did not follow is muted: %s', (seconds, isMuted) => {
   const pass = served({ rest: journal({ outage: over(paged('over', seconds)) }) });
-  const [difference] = problemsOf(pass, { unsettled: aProblem('RecordNotChanged'), now: new Date(now) });
+  const [difference] = listPassProblems(pass, { unsettled: aProblem('RecordNotChanged'), now: new Date(now) });
   expect(difference?.isMuted).toBe(isMuted);
 });
 
@@ -315,10 +320,12 @@ test('the primary reminds operators of each Region that is away, if there are th
     [east, answered(threeView(west))],
     [third, failed('dark')],
   ]);
-  expect(remindersOf(served({ rest: { datastore: threeSessions, groups: three } }))).toMatchObject([
+  expect(listFailoverReminders(served({ rest: { datastore: threeSessions, groups: three } }))).toMatchObject([
     { reason: 'StandbyAway', of: third, isMuted: false },
   ]);
-  const alone = remindersOf(served({ rest: { datastore: threeSessions, groups: three.set(east, failed('dark')) } }));
+  const alone = listFailoverReminders(
+    served({ rest: { datastore: threeSessions, groups: three.set(east, failed('dark')) } }),
+  );
   expect(alone.map(({ reason, isMuted }) => `${reason} ${isMuted}`)).toEqual([
     'NoStandby false',
     'StandbyAway true',
@@ -371,7 +378,7 @@ test('the next pass learns that a loss of keys was paged', () => {
 test('during a game day, the reminder of an approval request includes the time at which the game day times out', () => {
   const gameDayPause = { gameDay: 'g', since: at(600), until: at(-15), givesUpAt: at(-120) };
   const pass = lost(journal({ ...asking.incident, gameDayPause }));
-  expect(whileDown(pass, { outage: down(), now })).toMatchObject({
+  expect(planOngoingOutagePage(pass, { outage: down(), now })).toMatchObject({
     page: { todo: expect.stringContaining('by 12:02:00 UTC') },
   });
 });

@@ -3,8 +3,8 @@ import type { PlanInput, ReconcileAction } from '../../../functions/reconcile/ac
 import { rememberRole } from '../../../functions/reconcile/memory.ts';
 import { formatEpoch } from '../../../functions/shared/epoch.ts';
 import { maxExecutionMs } from '../../../functions/state/claim.ts';
+import { acceptsWrites } from '../../../functions/state/local-region.ts';
 import type { PublishedResult } from '../../../functions/state/observation.ts';
-import { takesWrites } from '../../../functions/state/own-region.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { claimBy } from '../../support/run.ts';
 import {
@@ -23,7 +23,7 @@ import type { Facts } from '../../support/standing.ts';
 import { held, intent, memory, noted, observation, promoted, seen, step, writing } from '../../support/standing.ts';
 
 /** Formats a step as text: the action and its epoch, or the reason why nothing is done. */
-const wordOf = (it: ReconcileAction): string => {
+const formatStep = (it: ReconcileAction): string => {
   if (it.kind === 'hold') return it.reason;
   if (it.kind === 'finish') return `finish ${formatEpoch(it.epoch)}`;
   return it.kind === 'copy' ? `copy ${formatEpoch(it.parameter.epoch)}` : it.kind;
@@ -158,7 +158,7 @@ const ownCall: readonly Row[] = [
 ];
 
 const byHand = { ...west2, byHand: true as const };
-const brokenGlass = { ...promoted, mine: byHand };
+const publishedManually = { ...promoted, mine: byHand };
 const misled = { ...agreed, mine: recordOf(east, 9), theirs: recordOf(east, 9) };
 const behind = incident({ epoch: epoch(1, west) });
 const west3 = recordOf(west, 3);
@@ -182,14 +182,22 @@ const adopted: readonly Row[] = [
   ],
   ['adopt', 'the run is dead', withClaim('run-1'), { owner: 'dead', memory: memory(1) }],
   ['adopt', 'the run only waits', withClaim('run-1', true), { owner: 'alive', memory: memory(1) }],
-  ['adopt', 'an operator published it', brokenGlass],
+  ['adopt', 'an operator published it', publishedManually],
   ['adopt', 'an operator edited it, and not its copy', { ...agreed, mine: { ...west2, port: 1 }, theirs: west2 }],
-  ['TakesNoWrites', 'an operator published it, and a shard does not accept writes', { ...brokenGlass, rest: silent }],
-  ['RolesUnclear', 'an operator published it, and another Region disagrees', { ...brokenGlass, other: seen(east) }],
+  [
+    'TakesNoWrites',
+    'an operator published it, and a shard does not accept writes',
+    { ...publishedManually, rest: silent },
+  ],
+  [
+    'RolesUnclear',
+    'an operator published it, and another Region disagrees',
+    { ...publishedManually, other: seen(east) },
+  ],
   [
     'copy 5 us-east-1',
     'an operator published it, and another Region was promoted',
-    { ...brokenGlass, other: seen(east), theirs: east5 },
+    { ...publishedManually, other: seen(east), theirs: east5 },
   ],
   ['adopt', 'every Region reports it as the primary, although another is published at a higher epoch', misled],
   ['PrimaryUnpublished', 'the views may be older than the promotion of another Region', rivalPromoted(41_000)],
@@ -323,7 +331,7 @@ const mended: readonly Row[] = [
 ];
 
 const check = (expected: string, _: string, facts: Facts, standing: Partial<PlanInput> = {}): void =>
-  expect(wordOf(step(facts, standing))).toBe(expected);
+  expect(formatStep(step(facts, standing))).toBe(expected);
 test.each<Row>(settled)('Reconcile results in %s if %s', check);
 test.each<Row>(ownCall)('Reconcile results in %s for a promotion call of this Region: %s', check);
 test.each<Row>(adopted)('Reconcile results in %s for a primary that an operator promoted: %s', check);
@@ -349,7 +357,7 @@ test.each([
   const names = [{ name: 'sessions.example.internal', outcome: 'found' as const, cname: endpointOf(leadsTo), txt: [] }];
   const shards = [shardLook({ role: 'master', wrote })];
   const touch = answered(touchAnswer({ local: { reach: 'alive', shards }, names }));
-  expect(wordOf(step({ here: east, rest: { touch, ...highest(1, east) } }))).toBe(expected);
+  expect(formatStep(step({ here: east, rest: { touch, ...highest(1, east) } }))).toBe(expected);
 });
 
 test('the DNS record is not changed while the cluster of the primary cannot be read', () => {
@@ -368,8 +376,8 @@ test.each([
   const looks = wrote.map((it, at) => shardLook({ shard: `${at}`, wrote: it }));
   const touch = answered(touchAnswer({ local: { reach: 'alive', shards: looks } }));
   const member = answered({ ...memberView(west, 'PRIMARY'), shards });
-  expect(takesWrites(observation({ rest: { member, touch } }))).toBe(expected);
-  expect(takesWrites(observation({ rest: { member: failed('dark'), touch } }))).toBe(false);
+  expect(acceptsWrites(observation({ rest: { member, touch } }))).toBe(expected);
+  expect(acceptsWrites(observation({ rest: { member: failed('dark'), touch } }))).toBe(false);
 });
 
 test('a SECONDARY Region remembers the highest epoch that it has read', () => {
@@ -389,7 +397,10 @@ test('the DNS record follows the record of the primary, and not the edited copy 
 
 test('a Region that was promoted after the highest epoch is published while the status is still modifying', () => {
   const facts = { ...agreed, other: answered(groupView(west, 'modifying')), mine: east1, theirs: east5 };
-  expect([4, 5].map((counter) => wordOf(step(facts, { memory: memory(counter) })))).toEqual(['Unconfirmed', 'adopt']);
+  expect([4, 5].map((counter) => formatStep(step(facts, { memory: memory(counter) })))).toEqual([
+    'Unconfirmed',
+    'adopt',
+  ]);
 });
 
 test.each([

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 import type { ReconcileMemory } from '../../../functions/contract/journal.ts';
 import { decide } from '../../../functions/decision/decide.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
-import { problemsOf } from '../../../functions/reconcile/differences.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
+import { listPassProblems } from '../../../functions/reconcile/differences.ts';
 import { rememberPass, rememberRole } from '../../../functions/reconcile/memory.ts';
-import type { Planned } from '../../../functions/reconcile/pass.ts';
-import { epochToFenceWith, mayBeReplacedUnseen, withSuccessor } from '../../../functions/reconcile/replaced.ts';
+import type { PlannedPass } from '../../../functions/reconcile/pass.ts';
+import { getFencingEpoch, mayBeReplacedUndetected, withSuccessor } from '../../../functions/reconcile/replaced.ts';
 import { heldDifference } from '../../../functions/reconcile/unsettled.ts';
 import { passOver } from '../../support/pass.ts';
 import { printed, saying } from '../../support/printed.ts';
@@ -22,7 +22,7 @@ const incident = { datastore: 'sessions', epoch: own.epoch, intent: intent(2, { 
 const datastore = { ...sessions, announcePrimary: true };
 type Given = Facts & { readonly known?: Partial<ReconcileMemory> };
 
-const passOf = ({ known, ...given }: Given): Planned => {
+const passOf = ({ known, ...given }: Given): PlannedPass => {
   const facts = { ...promoted, mine: own, ...given, rest: { datastore, incident, ...given.rest } };
   const stored = { ...memory(1), ...known };
   return {
@@ -43,7 +43,7 @@ const passOf = ({ known, ...given }: Given): Planned => {
 const problemsIn = (given: Given, announced?: typeof own.epoch) => {
   const pass = passOf(given);
   const unsettled = pass.action.kind === 'hold' ? heldDifference(pass.observation, pass.action) : undefined;
-  return withSuccessor(pass, { problems: problemsOf(pass, { unsettled, now: new Date(now) }), announced });
+  return withSuccessor(pass, { problems: listPassProblems(pass, { unsettled, now: new Date(now) }), announced });
 };
 
 const inDns = { recordEpoch: answered(later.epoch) };
@@ -64,7 +64,7 @@ test.each<[string, Given]>([
   ['the epoch in DNS, although its API says SECONDARY already', { own: seen(east), rest: inDns, known: memory(3) }],
   ['the epoch in DNS, while its API is down', { own: failed('dark'), rest: inDns }],
 ])('a replaced primary names its successor in the key and in its page, on %s', (_, given) => {
-  expect(epochToFenceWith(passOf(given))).toEqual(later.epoch);
+  expect(getFencingEpoch(passOf(given))).toEqual(later.epoch);
   expect(passOf(given).assessed.situation.availability.state).not.toBe('served');
   expect(problemsIn(given)[0]).toMatchObject({
     todo: saying(/^Keep writers away from us-west-2/),
@@ -80,7 +80,7 @@ test.each<[string, Given]>([
 ])('%s is indirect evidence: it sends a page and blocks a publication, but does not change the key', (_, given) => {
   const pass = passOf(given);
   const { evidence, situation } = pass.assessed;
-  expect(epochToFenceWith(pass)).toBeUndefined();
+  expect(getFencingEpoch(pass)).toBeUndefined();
   expect(situation.availability.state).toBe('unknown');
   expect(printed(problemsIn(given)[0]?.todo)).toMatch(/^Find out whether us-east-1 is PRIMARY/);
   expect(problemsIn(given).map(({ reason }) => reason)).not.toContain('AcknowledgementIgnored');
@@ -100,7 +100,7 @@ test.each<[string, Given]>([
   ['no epoch can be read', { mine: 'none', rest: { incident: { ...incident, epoch: undefined } } }],
 ])('a primary has no successor if %s', (_, given) => {
   expect(passOf(given).assessed.evidence.successor).toBeUndefined();
-  expect(epochToFenceWith(passOf(given))).toBeUndefined();
+  expect(getFencingEpoch(passOf(given))).toBeUndefined();
 });
 
 test.each<[string, Given]>([
@@ -131,8 +131,8 @@ test('a muted problem stays muted while the cache of a replaced primary is down'
 });
 
 test('the key stays without announcePrimary, and while automation is off', () => {
-  expect(epochToFenceWith(passOf({ rest: { ...inDns, datastore: sessions } }))).toBeUndefined();
-  expect(epochToFenceWith(passOf({ rest: { ...inDns, automation: 'off' } }))).toBeUndefined();
+  expect(getFencingEpoch(passOf({ rest: { ...inDns, datastore: sessions } }))).toBeUndefined();
+  expect(getFencingEpoch(passOf({ rest: { ...inDns, automation: 'off' } }))).toBeUndefined();
 });
 
 test.each([
@@ -157,6 +157,6 @@ test('a Region that was a secondary since its publication takes a new epoch, alt
 });
 
 test('a primary watches for a successor only while a Region is unreachable, and none is known', () => {
-  const watches = (given: Given) => mayBeReplacedUnseen(passOf(given).observation);
+  const watches = (given: Given) => mayBeReplacedUndetected(passOf(given).observation);
   expect([{}, { theirs: own }, { rest: inDns }].map(watches)).toEqual([true, false, false]);
 });

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { aws, switchName } from '../../../functions/contract/advice.ts';
 import { ClaimLost, SwitchedOff } from '../../../functions/contract/errors.ts';
 import { transientMs } from '../../../functions/problems/catalogue.ts';
-import { delayOf } from '../../../functions/problems/problem.ts';
+import { getPagingDelay } from '../../../functions/problems/problem.ts';
 import { failedDifference, forbiddenDifference } from '../../../functions/reconcile/unsettled.ts';
 import { sessions, west } from '../../support/sessions.ts';
 import { observation } from '../../support/standing.ts';
@@ -17,7 +17,7 @@ test.each([
   ['resolvers get ten minutes', named('RecordUnresolved'), 600_000],
 ])('%s', (_, error, delayMs) => {
   const problem = failedDifference(observation(), error);
-  expect(problem && delayOf(problem)).toBe(delayMs);
+  expect(problem && getPagingDelay(problem)).toBe(delayMs);
 });
 
 test('while deployments differ, the page includes the request that publishes this Region', () => {

@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
 import type { Incident, Outage, ReconcileMemory } from '../../../functions/contract/journal.ts';
-import { requestOf } from '../../../functions/decision/approval.ts';
-import { delayOf, wakes } from '../../../functions/problems/problem.ts';
-import { problemsOf, remindersOf } from '../../../functions/reconcile/differences.ts';
+import { buildApprovalRequest } from '../../../functions/decision/approval.ts';
+import { getPagingDelay, opensIncident } from '../../../functions/problems/problem.ts';
+import { listFailoverReminders, listPassProblems } from '../../../functions/reconcile/differences.ts';
+import { movedRecord, newAdoption } from '../../../functions/reconcile/external-changes.ts';
 import { flappingPrimary } from '../../../functions/reconcile/flapping.ts';
-import { movedRecord, newAdoption } from '../../../functions/reconcile/moved-by-others.ts';
 import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
-import { whileDown } from '../../../functions/reconcile/outage-ongoing.ts';
-import type { Applied } from '../../../functions/reconcile/pass.ts';
+import { planOngoingOutagePage } from '../../../functions/reconcile/outage-ongoing.ts';
+import type { AppliedPass } from '../../../functions/reconcile/pass.ts';
 import { failedDifference } from '../../../functions/reconcile/unsettled.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { passOver } from '../../support/pass.ts';
@@ -30,12 +30,12 @@ const down = (...told: Outage['told']): Outage => ({ since: at(600), downSince: 
 const journal = (parts: Partial<Incident>) => ({ incident: { datastore: 'sessions', ...parts } });
 const knowing = (parts: Partial<ReconcileMemory>) => ({ memory: { ...memory(1), ...parts } });
 const paged = (reason: string) => knowing({ standing: [{ reason, lastSeenAt: at(60), pagedAt: at(60) }] });
-const lost = (parts: Partial<Observation> = {}, rest: Partial<Applied> = {}) => passOver(primaryLost(parts), rest);
+const lost = (parts: Partial<Observation> = {}, rest: Partial<AppliedPass> = {}) => passOver(primaryLost(parts), rest);
 
 const mine = recordOf(west, 2);
 const separated = recordOf(west, 2, { separated: true });
 /** us-west-2 is the primary. */
-const leading = (facts: Facts, parts: Partial<Applied> = {}) =>
+const leading = (facts: Facts, parts: Partial<AppliedPass> = {}) =>
   passOver(observation({ own: seen(west), other: seen(west), mine, theirs: mine, ...facts }), parts);
 
 /** One-minute gaps that ended this many seconds ago. */
@@ -44,7 +44,7 @@ const gaps = (...ends: number[]) => ({
 });
 const often = gaps(300, 200, 10);
 
-test.each<[boolean, string, Applied]>([
+test.each<[boolean, string, AppliedPass]>([
   [true, 'the preferred standby sees it', lost(often)],
   [false, 'the primary has a standby', leading({ rest: often })],
   [true, 'the primary cannot reach any standby', leading({ other: failed('dark'), rest: often })],
@@ -81,7 +81,7 @@ const over = { ...down({ topic: 'began', at: at(500) }), downSince: undefined, s
 const dead = { ...modifying, rest: { touch: writing(false) } };
 const stranded = { ...modifying, rest: resolving(old.primary) };
 
-test.each<[string, string, Applied, Outage]>([
+test.each<[string, string, AppliedPass, Outage]>([
   ['NotLasting', 'the primary has returned between two passes', lost(often), down()],
   ['AlreadyPaged', 'a page has just said that there is nothing to do', lost(), quiet(100)],
   ['held', 'the outage has outlasted that page', lost(), quiet(120)],
@@ -116,7 +116,7 @@ test("a Region that has left the Global Datastore waits for another Region's pag
       [west, failed('refused')],
       [east, other],
     ]);
-    return whileDown(lost({ member, groups }), { outage, now }) === 'NotLasting';
+    return planOngoingOutagePage(lost({ member, groups }), { outage, now }) === 'NotLasting';
   });
   expect(waits).toEqual([true, false]);
 });
@@ -129,7 +129,7 @@ test.each<[boolean, string, Facts]>([
   expect(nextOutage(leading({ mine: separated, theirs: separated, ...facts }), now) !== undefined).toBe(expected);
 });
 
-const adopted = ({ seconds = 60, owner = 'reconcile/1', outage = down() }, parts: Partial<Applied> = {}) =>
+const adopted = ({ seconds = 60, owner = 'reconcile/1', outage = down() }, parts: Partial<AppliedPass> = {}) =>
   leading(
     {
       mine: { ...mine, promotedAt: at(seconds) },
@@ -138,7 +138,7 @@ const adopted = ({ seconds = 60, owner = 'reconcile/1', outage = down() }, parts
     parts,
   );
 
-test.each<[string, isPaged: boolean, Applied]>([
+test.each<[string, isPaged: boolean, AppliedPass]>([
   ['is paged', true, adopted({})],
   ['is paged even in an outage that was already paged', true, adopted({ outage: over })],
   ['is reported once', false, adopted({}, knowing({ adoptionNotedAt: ago(30) }))],
@@ -148,14 +148,14 @@ test.each<[string, isPaged: boolean, Applied]>([
   expect(newAdoption(pass) !== undefined).toBe(isPaged);
 });
 
-test.each<[string, wakes: boolean[], Partial<Observation>, Partial<Applied>]>([
+test.each<[string, wakes: boolean[], Partial<Observation>, Partial<AppliedPass>]>([
   ['that someone changed is reported', [false], resolving(old.primary), {}],
   ['that someone deleted is reported', [false], resolving(undefined), {}],
   ['that is changed again opens an incident', [false, true], resolving(old.primary), paged('RecordMoved')],
   ['that had not been updated yet is not paged', [], resolving(old.primary, old), {}],
 ])('a repaired record %s', (_, expected, rest, parts) => {
   const pass = leading({ rest }, { action: { kind: 'settled', parameter: mine }, ...parts });
-  expect(movedRecord(pass).map(wakes)).toEqual(expected);
+  expect(movedRecord(pass).map(opensIncident)).toEqual(expected);
 });
 
 test.each([
@@ -175,15 +175,15 @@ test('after a paged outage, the second failed change of DNS is paged', () => {
 
 test('one view does not page PromotionUndone while the nodes here accept writes', () => {
   const pass = leading({ own: seen(east), rest: noted(intent(2, { aheadAt: at(30), publishedAt: at(30) })) });
-  const undone = problemsOf(pass, { unsettled: undefined, now: new Date(now) }).filter(
+  const undone = listPassProblems(pass, { unsettled: undefined, now: new Date(now) }).filter(
     ({ reason }) => reason === 'PromotionUndone',
   );
-  expect(undone.map((problem) => delayOf(problem) > 0)).toEqual([true]);
+  expect(undone.map((problem) => getPagingDelay(problem) > 0)).toEqual([true]);
 });
 
 test('a primary that rejects our credentials pages about the secret, and not about its nodes', () => {
   const touch = answered(touchAnswer({ local: { reach: 'alive', refusal: 'WRONGPASS', shards: [] } }));
-  expect(whileDown(leading({ rest: { touch } }), { outage: down(), now })).toMatchObject({
+  expect(planOngoingOutagePage(leading({ rest: { touch } }), { outage: down(), now })).toMatchObject({
     page: { todo: saying('Check their secret'), about: ['PrimaryOutOfReach'] },
   });
 });
@@ -192,7 +192,7 @@ const offSince = (seconds: number) =>
   knowing({ standing: [{ reason: 'AutomationOff', firstSeenAt: at(5), lastSeenAt: at(5), pagedAt: at(seconds) }] });
 const copying = (region: string) =>
   ({ kind: 'copy', parameter: recordOf(region, 3, { promotedAt: at(600) }) }) as const;
-test.each<[problem: string | undefined, what: string, parts: Partial<Applied>]>([
+test.each<[problem: string | undefined, what: string, parts: Partial<AppliedPass>]>([
   ['PrimaryUnpublished', 'this Region was promoted later', { action: { kind: 'adopt' }, ...offSince(900) }],
   ['NotFollowing', 'another Region was promoted later', { action: copying('eu-central-1'), ...offSince(900) }],
   [undefined, 'it was paged for this promotion', { action: { kind: 'adopt' }, ...offSince(5) }],
@@ -200,7 +200,7 @@ test.each<[problem: string | undefined, what: string, parts: Partial<Applied>]>(
 ])('alongside a paged AutomationOff, %s is paged immediately if %s', (problem, _, parts) => {
   const pass = leading({ mine: old, theirs: old, rest: journal({ outage: down() }) }, parts);
   const unsettled = { reason: 'AutomationOff', detail: 'the automation switch is off', afterMs: 0 } as const;
-  const due = problemsOf(pass, { unsettled, now: new Date(now) }).filter((each) => delayOf(each) === 0);
+  const due = listPassProblems(pass, { unsettled, now: new Date(now) }).filter((each) => getPagingDelay(each) === 0);
   expect(due.map(({ reason }) => reason)).toEqual(['AutomationOff', ...(problem ? [problem] : [])]);
 });
 
@@ -213,7 +213,7 @@ test('stranded clients stay a problem after AutomationOff was paged again', () =
   }));
   const pass = leading({ mine: old, theirs: old }, { action: copying('eu-central-1'), ...knowing({ standing }) });
   const unsettled = { reason: 'AutomationOff', detail: 'the automation switch is off' } as const;
-  expect(problemsOf(pass, { unsettled, now: new Date(now) })).toContainEqual(
+  expect(listPassProblems(pass, { unsettled, now: new Date(now) })).toContainEqual(
     expect.objectContaining({ reason: 'NotFollowing' }),
   );
 });
@@ -223,30 +223,33 @@ const pausing = (seconds: number) => ({
 });
 const paused = (seconds: number) => leading({ rest: { touch: writing(false) } }, pausing(seconds));
 
-test.each<[rule: string, Applied, Outage, fewerWakes: boolean, expected: object]>([
+test.each<[rule: string, AppliedPass, Outage, fewerWakes: boolean, expected: object]>([
   ['mentions the game day', paused(10), down(), false, { topic: 'held:GameDay', page: { about: ['Game days'] } }],
   ['does not open an incident with fewerWakes', paused(10), down(), true, { page: { wakes: false } }],
-  ['opens an incident if the outage outlasts the pause', paused(-10), quiet(120), true, { wakesAgain: true }],
+  ['opens an incident if the outage outlasts the pause', paused(-10), quiet(120), true, { opensNewIncident: true }],
 ])('the home Region of a game day %s', (_, pass, outage, fewerWakes, expected) => {
-  expect(whileDown(pass, { outage, now, fewerWakes })).toMatchObject(expected);
+  expect(planOngoingOutagePage(pass, { outage, now, fewerWakes })).toMatchObject(expected);
 });
 
 const asking = { ...sessions, policy: { ...sessions.policy, automation: 'approve' } } as const;
 const declinedAt = (seconds: number | undefined, parts: Partial<Observation> = {}) => {
   const asked = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, lossBoundMs: 0 } as const;
-  const request = requestOf({ ...asked, waives: [] }, { owner: 'run-1', now: new Date(ago(5000)), seconds: 900 });
+  const request = buildApprovalRequest(
+    { ...asked, waives: [] },
+    { owner: 'run-1', now: new Date(ago(5000)), seconds: 900 },
+  );
   const approval = seconds === undefined ? undefined : { ...request, declinedAt: at(seconds) };
   return lost({ datastore: asking, automation: 'approve', ...journal({ approval }), ...parts });
 };
 const afterHours = (...incidents: string[]): Outage => ({ ...quiet(3600, ...incidents), since: at(5000) });
 
-test.each<[isQuiet: boolean, what: string, Applied, fewerWakes: boolean]>([
+test.each<[isQuiet: boolean, what: string, AppliedPass, fewerWakes: boolean]>([
   [true, 'only a decline blocks the failover', declinedAt(3600), true],
   [false, 'fewerWakes is off', declinedAt(3600), false],
   [false, 'nobody has declined', declinedAt(undefined), true],
   [false, 'no request will follow', declinedAt(3600, { touch: failed('dark') }), true],
 ])('the hourly page of an outage is quiet: %s, if %s', (isQuiet, _, pass, fewerWakes) => {
-  const due = whileDown(pass, { outage: afterHours('APPROVE'), now, fewerWakes });
+  const due = planOngoingOutagePage(pass, { outage: afterHours('APPROVE'), now, fewerWakes });
   expect(typeof due !== 'string' && [due.page.kind, due.page.wakes === false]).toEqual(['held', isQuiet]);
 });
 
@@ -255,7 +258,7 @@ test.each([
   ['NotRedundant', /^$/],
 ])('a Region that does not follow has the problem %s, so the advice is %s', (reason, todo) => {
   const obstacles = new Map([[east, [{ reason, detail: 'd' }]]]);
-  const problems = problemsOf(leading({ theirs: old }), { unsettled: undefined, obstacles, now: new Date(now) });
+  const problems = listPassProblems(leading({ theirs: old }), { unsettled: undefined, obstacles, now: new Date(now) });
   expect(problems.flatMap((each) => (each.reason === 'NotFollowing' ? printed(each.todo) : []))).toEqual([
     expect.stringMatching(todo),
   ]);
@@ -269,7 +272,9 @@ test('a shard of the standby that cannot be read is paged sooner than one that o
   };
   const delays = [shardLook({ heartbeat: undefined }), shardLook()].map((shard) => {
     const touch = answered(touchAnswer({ local: { reach: 'alive', shards: [shard] } }));
-    return remindersOf(lost({ touch }, { readiness })).map((problem) => delayOf({ ...problem, isMuted: false }));
+    return listFailoverReminders(lost({ touch }, { readiness })).map((problem) =>
+      getPagingDelay({ ...problem, isMuted: false }),
+    );
   });
   expect(delays).toEqual([[90_000], [300_000]]);
 });

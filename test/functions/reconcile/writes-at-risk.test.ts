@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { Intent, ReconcileMemory } from '../../../functions/contract/journal.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
-import { obstaclesIn, openProblems, review } from '../../../functions/problems/memory.ts';
-import { problemsOf } from '../../../functions/reconcile/differences.ts';
-import type { Planned } from '../../../functions/reconcile/pass.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
+import { listFailoverBlockers, openProblems, reviewAlerts } from '../../../functions/problems/memory.ts';
+import { listPassProblems } from '../../../functions/reconcile/differences.ts';
+import type { PlannedPass } from '../../../functions/reconcile/pass.ts';
 import { notDemoted, promotionPending } from '../../../functions/reconcile/writes-at-risk.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { aFence } from '../../support/fence.ts';
@@ -11,7 +11,7 @@ import { answered, failed, recordOf, touchAnswer } from '../../support/readings.
 import { ago, aloneView, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
 import { type Facts, intent, memory, noted, observation, seen, writing } from '../../support/standing.ts';
 
-const pass = (facts: Facts, known: Partial<ReconcileMemory> = {}): Planned => ({
+const pass = (facts: Facts, known: Partial<ReconcileMemory> = {}): PlannedPass => ({
   observation: observation(facts),
   assessed: assessObservation(observation(facts), undefined),
   owner: 'unknown',
@@ -55,11 +55,11 @@ test('NotDemoted advises a restart only if the parameter here leads to the new p
 
 test('gdf shows NotDemoted before its page, and its shard is not paged a second time', () => {
   const planned = pass({ rest: { ...nodes(['0']), ...eastWrites } });
-  const found = problemsOf(planned, { unsettled: undefined, now: new Date(now) });
+  const found = listPassProblems(planned, { unsettled: undefined, now: new Date(now) });
   expect(found).toMatchObject([{ reason: 'NotDemoted' }, { reason: 'ShardNotReplicated', isMuted: true }]);
-  const { standing, due } = review([], { found: found.slice(0, 1), now: new Date(now) });
+  const { standing, due } = reviewAlerts([], { found: found.slice(0, 1), now: new Date(now) });
   const shown = [{ reason: 'NotDemoted' }];
-  expect([due, openProblems(standing), obstaclesIn({ standing })]).toMatchObject([[], shown, shown]);
+  expect([due, openProblems(standing), listFailoverBlockers({ standing })]).toMatchObject([[], shown, shown]);
 });
 
 /** us-west-2 is the published primary during a change, and us-east-1 is unreachable. */
@@ -104,7 +104,7 @@ test.each<[lasts: boolean, what: string, Facts]>([
 test('a standby that is ineligible during a full resync is not paged a second time', () => {
   const planned = pass({ rest: eastWrites });
   const obstacles = ['ReplicationStopped', 'StandbyUnfit'].map((reason) => ({ reason, detail: 'd' }));
-  const found = problemsOf(
+  const found = listPassProblems(
     { ...planned, readiness: { ...planned.readiness, obstacles } },
     { unsettled: undefined, now: new Date(now) },
   );

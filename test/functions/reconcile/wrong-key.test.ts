@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { statementsIn } from '../../../functions/contract/advice.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
-import { keyOfSeparated, mayOverruleKey } from '../../../functions/reconcile/wrong-key.ts';
+import { getStatements } from '../../../functions/contract/advice.ts';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
+import { findKeyToSeparatedCluster, mayOverruleKey } from '../../../functions/reconcile/wrong-key.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { east, groupView, memberView, outside, west } from '../../support/sessions.ts';
 import { type Facts, observation } from '../../support/standing.ts';
@@ -36,8 +36,8 @@ test.each<[string, boolean, Facts]>([
 const high = { counter: 40, region: west };
 
 test.each([inEast, inWest])('$here warns about writes to a separated cluster that only the key points to', (facts) => {
-  const { reason, todo = '' } = keyOfSeparated(observation(facts), { epoch: high }) ?? {};
-  expect([reason, statementsIn(todo)]).toEqual(['PrimaryNotAnnounced', [{ code: 'StrayWrites' }]]);
+  const { reason, todo = '' } = findKeyToSeparatedCluster(observation(facts), { epoch: high }) ?? {};
+  expect([reason, getStatements(todo)]).toEqual(['PrimaryNotAnnounced', [{ code: 'StrayWrites' }]]);
 });
 
 test.each<[string, Facts, typeof high | undefined]>([
@@ -51,5 +51,5 @@ test.each<[string, Facts, typeof high | undefined]>([
   ['cannot be compared with the members', { ...inEast, own: failed('dark') }, high],
   ['cannot be compared with a parameter', { ...inWest, mine: 'none', theirs: 'none' }, high],
 ])('nobody is warned of stray writes if the key %s', (_what, facts, epoch) => {
-  expect(keyOfSeparated(observation(facts), epoch ? { epoch } : {})).toBeUndefined();
+  expect(findKeyToSeparatedCluster(observation(facts), epoch ? { epoch } : {})).toBeUndefined();
 });

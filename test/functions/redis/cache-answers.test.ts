@@ -1,16 +1,16 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
-import type { ShardReading, TouchAnswer } from '../../../functions/contract/touch.ts';
-import { blindness } from '../../../functions/health/blindness.ts';
-import { slotCount, slotOf, tagFor } from '../../../functions/redis/hash-tags.ts';
+import type { ShardReading, TouchResponse } from '../../../functions/contract/touch.ts';
+import { findBlindnessReason } from '../../../functions/health/blindness.ts';
+import { slotCount, slotForTag, tagFor } from '../../../functions/redis/hash-tags.ts';
 import {
-  cacheFailureOf,
-  describeLoginRefusal,
+  classifyCacheFailure,
+  describeAuthError,
+  describeCommandFailure,
   describeRefusal,
-  whyFailed,
 } from '../../../functions/shared/redis-errors.ts';
-import { replicationOfInfo, replicationOfRole } from '../../../functions/shared/replication-info.ts';
-import { asReported, checkedAgainst, localTarget, publishedTarget } from '../../../functions/state/targets.ts';
+import { parseReplicationInfo, parseRoleReply } from '../../../functions/shared/replication-info.ts';
+import { asReported, localTarget, publishedTarget, verifyParameter } from '../../../functions/state/targets.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { endpointOf, memberView, west } from '../../support/sessions.ts';
 
@@ -27,7 +27,7 @@ test.each([
   ["ERR unknown command 'info', with args beginning with: 'replication' ", 'UNKNOWNCOMMAND'],
   ['something odd', 'ERR'],
 ])('a server that replies "%s" is alive, with the error code %s', (message, refusal) => {
-  expect(cacheFailureOf(reply(message))).toMatchObject({ reach: 'alive', refusal });
+  expect(classifyCacheFailure(reply(message))).toMatchObject({ reach: 'alive', refusal });
 });
 
 test.each([
@@ -37,9 +37,9 @@ test.each([
   ['NOREPLICAS Not enough good replicas to write.', /min-replicas-to-write/],
   ['ERR something odd', /something odd/],
 ])('"%s" keeps its cause', (message, words) => {
-  const failure = { refusal: '', ...cacheFailureOf(reply(message)) };
-  expect(describeLoginRefusal(failure) ?? describeRefusal(failure)).toMatch(words);
-  expect(whyFailed(failure)).toMatch(/'info'|'set'|WRONGPASS|min-replicas-to-write|odd/);
+  const failure = { refusal: '', ...classifyCacheFailure(reply(message)) };
+  expect(describeAuthError(failure) ?? describeRefusal(failure)).toMatch(words);
+  expect(describeCommandFailure(failure)).toMatch(/'info'|'set'|WRONGPASS|min-replicas-to-write|odd/);
 });
 
 test.each<[reach: string, what: string, error: unknown]>([
@@ -54,15 +54,15 @@ test.each<[reach: string, what: string, error: unknown]>([
   ['unknown', 'a text', 'ECONNREFUSED'],
   ['unknown', 'nothing', undefined],
 ])('a cache is %s: %s', (reach, _, error) => {
-  expect(cacheFailureOf(error)).toEqual({ reach, detail: expect.any(String) });
+  expect(classifyCacheFailure(error)).toEqual({ reach, detail: expect.any(String) });
 });
 
 test('a host that does not exist has a code of its own', () => {
-  expect(cacheFailureOf(coded('ENOTFOUND'))).toMatchObject({ reach: 'unreachable', code: 'NoSuchHost' });
+  expect(classifyCacheFailure(coded('ENOTFOUND'))).toMatchObject({ reach: 'unreachable', code: 'NoSuchHost' });
 });
 
 test('a failure is described in one line of at most 200 characters', () => {
-  expect(cacheFailureOf(new Error(`a\r\nb${'x'.repeat(300)}`)).detail).toMatch(/^a b?[ bx]{0,198}$/);
+  expect(classifyCacheFailure(new Error(`a\r\nb${'x'.repeat(300)}`)).detail).toMatch(/^a b?[ bx]{0,198}$/);
 });
 
 const replid = 'a'.repeat(40);
@@ -81,35 +81,35 @@ test.each([
   ['a replica whose copy got stuck', 'role:slave\r\nmaster_sync_last_io_seconds_ago:10\r\n', { role: 'slave' }],
   ['nothing', '', { role: 'unknown' }],
 ])('INFO of %s gives its role and its replication offset', (_, text, expected) => {
-  expect(replicationOfInfo(text)).toEqual(expected);
+  expect(parseReplicationInfo(text)).toEqual(expected);
 });
 
 test.each(['', '1e308', '0x10', '-1', '9'.repeat(16), ' 1'])(
   'the replication offset %j is ignored as invalid',
   (offset) => {
-    expect(replicationOfInfo(info('slave', offset))).toEqual({ role: 'slave' });
+    expect(parseReplicationInfo(info('slave', offset))).toEqual({ role: 'slave' });
   },
 );
 
 test.each(['x'.repeat(65), '\u001b[31m', ''])('the replication ID %j is ignored as invalid', (stream) => {
-  expect(replicationOfInfo(info('slave', '1', stream))).toEqual({ role: 'slave' });
+  expect(parseReplicationInfo(info('slave', '1', stream))).toEqual({ role: 'slave' });
 });
 
 test('ROLE gives the role, but no replication offset', () => {
-  expect(replicationOfRole(['slave', 'host', 6379, 'connected', 5])).toEqual({ role: 'slave' });
-  expect(replicationOfRole('slave')).toEqual({ role: 'unknown' });
+  expect(parseRoleReply(['slave', 'host', 6379, 'connected', 5])).toEqual({ role: 'slave' });
+  expect(parseRoleReply('slave')).toEqual({ role: 'unknown' });
 });
 
 test('the slot of a hash tag is the one that Redis computes', () => {
   // One value is the reference value from the cluster specification, and the other is a CLUSTER KEYSLOT reply.
-  expect([slotOf('123456789'), slotOf('foo')]).toEqual([12_739, 12_182]);
+  expect([slotForTag('123456789'), slotForTag('foo')]).toEqual([12_739, 12_182]);
 });
 
 test('each shard gets a hash tag of its own, which depends on its slots only', () => {
   const ranges = Array.from({ length: 512 }, (_, at) => [at * 32, at * 32 + 31] as const);
-  const slots = ranges.map((range) => slotOf(tagFor([range]) ?? ''));
+  const slots = ranges.map((range) => slotForTag(tagFor([range]) ?? ''));
   expect(slots.map((slot) => Math.floor(slot / 32))).toEqual(ranges.map((_, at) => at));
-  expect(slotOf(tagFor([[slotCount - 1, slotCount - 1]]) ?? '')).toBe(slotCount - 1);
+  expect(slotForTag(tagFor([[slotCount - 1, slotCount - 1]]) ?? '')).toBe(slotCount - 1);
   const [first, second] = [[0, 10] as const, [12_182, 12_182] as const];
   expect(tagFor([first, second])).toBe(tagFor([second, first]));
   expect(tagFor([])).toBeUndefined();
@@ -117,12 +117,14 @@ test('each shard gets a hash tag of its own, which depends on its slots only', (
 
 const seen = (...shards: Partial<ShardReading>[]) =>
   answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } }));
-const local = (parts: TouchAnswer['local']) => answered(touchAnswer({ local: parts }));
+const local = (parts: TouchResponse['local']) => answered(touchAnswer({ local: parts }));
 const mute = { heartbeat: undefined };
 
 // A check that cannot detect an outage must not count as a check. Otherwise, a run would be held during an outage and
 // no one would be notified.
-test.each<[role: ProbeMemory['role'], why: RegExp | undefined, what: string, touch: Parameters<typeof blindness>[1]]>([
+test.each<
+  [role: ProbeMemory['role'], why: RegExp | undefined, what: string, touch: Parameters<typeof findBlindnessReason>[1]]
+>([
   ['SECONDARY', undefined, 'every shard shows heartbeat and offset', seen({}, { shard: '1' })],
   ['SECONDARY', /^shard 1 .*NOPERM/, 'one has no heartbeat', seen({}, { shard: '1', ...mute, refusal: 'NOPERM' })],
   ['SECONDARY', /^shard 0 /, 'one does not report an offset', seen({ offset: undefined })],
@@ -141,7 +143,7 @@ test.each<[role: ProbeMemory['role'], why: RegExp | undefined, what: string, tou
   ['PRIMARY', undefined, 'one is full, which Reconcile pages', seen({ beat: false, refusal: 'OOM' })],
   ['unknown', /role/, 'it does not know its role', seen({ beat: true })],
 ])('as %s, the reason why a check is blind is %s: %s', (role, why, _, touch) => {
-  expect(blindness(role, touch)).toEqual(why ? expect.stringMatching(why) : undefined);
+  expect(findBlindnessReason(role, touch)).toEqual(why ? expect.stringMatching(why) : undefined);
 });
 
 const plain = { access: { tls: false, auth: 'none' as const }, credentials: undefined };
@@ -171,7 +173,7 @@ test.each([
   ['another port', { port: 22 }],
   ['a foreign configuration endpoint alongside the right primary', { configuration: 'cache.example.org' }],
 ])('no connection is made for a record with %s', (_, change) => {
-  const record = checkedAgainst({ ...recordOf(west, 1), ...change }, { outcome: 'answered', value: member });
+  const record = verifyParameter({ ...recordOf(west, 1), ...change }, { outcome: 'answered', value: member });
   expect(record.doubt).toContain('which is not the cluster in us-west-2');
   expect(publishedTarget(record, secured)).toBeUndefined();
 });

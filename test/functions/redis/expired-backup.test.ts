@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, test } from '@jest/globals';
-import { notesOn } from '../../../functions/backups/restore/backup-notes.ts';
+import { getBackupNotes } from '../../../functions/backups/restore/backup-notes.ts';
 import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
@@ -66,5 +66,5 @@ const dryRunOf = (manifest: Manifest): string => {
     servedBy: undefined,
     now: new Date(),
   };
-  return notesOn(manifest, facts).join(' ');
+  return getBackupNotes(manifest, facts).join(' ');
 };

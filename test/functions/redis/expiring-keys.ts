@@ -1,4 +1,4 @@
-import { contentsOf } from '../../../functions/backups/contents.ts';
+import { sumShardContents } from '../../../functions/backups/contents.ts';
 import type { Contents } from '../../../functions/contract/backup-run.ts';
 import type { CacheConnection } from '../../../functions/middleware/cache-network.ts';
 import { readShard } from '../../../functions/redis/read-shard.ts';
@@ -25,5 +25,5 @@ export const storeKeys = async ({ client }: Server, { count, first = 0, ttlOf }:
 export const countOn = async ({ client }: Server): Promise<Contents> => {
   const node: CacheConnection = { call: (command, ...args) => client.call(command, ...args), close: () => {} };
   const task = { beat: false, canary: false, count: true, token: 'token', now: () => new Date() };
-  return contentsOf([await readShard(node, { tag: 'shard', task })]);
+  return sumShardContents([await readShard(node, { tag: 'shard', task })]);
 };

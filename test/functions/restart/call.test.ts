@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { answered, begun, isUnsettled, settled } from '../../../functions/restart/call.ts';
+import { applyCallResult, beginRestart, isUnsettled, settleCall } from '../../../functions/restart/call.ts';
 import { after, answer, aRestart, aService, at, deployed, noAnswer } from './fixtures.ts';
 
 const now = after(5);
@@ -14,11 +14,11 @@ test.each([
   ['without tasks', aService({ desired: 0, tasks: 0 }), 'follows'],
   ['that someone has deployed since the change', aService({ deployments: [deployed(-9), deployed(0)] }), 'rolling'],
 ])('a due service %s becomes %s', (_, view, state) =>
-  expect(begun(aRestart({ state: 'due' }), { view, now })).toMatchObject({ state, at: at(5) }),
+  expect(beginRestart(aRestart({ state: 'due' }), { view, now })).toMatchObject({ state, at: at(5) }),
 );
 
 test('a call that ECS accepts clears an earlier rejection', () =>
-  expect(answered(called, { result: answer('ecs-svc/1'), now })).toEqual(
+  expect(applyCallResult(called, { result: answer('ecs-svc/1'), now })).toEqual(
     aRestart({ deployment: 'ecs-svc/1', at: at(5) }),
   ));
 
@@ -27,7 +27,7 @@ test.each([
   ['dark', 'called'],
   ['unknown', 'called'],
 ] as const)('only a refusal proves that a call had no effect: after %s, the restart is %s', (outcome, state) =>
-  expect(answered(aRestart({ state: 'called' }), { result: { outcome, detail: 'denied' }, now })).toEqual(
+  expect(applyCallResult(aRestart({ state: 'called' }), { result: { outcome, detail: 'denied' }, now })).toEqual(
     aRestart({ state, stuck: refused }),
   ),
 );
@@ -42,5 +42,5 @@ test.each([
   [answer(false), 'due'],
   [noAnswer, 'called'],
 ])('a call without a response is repeated only if ECS does not list a deployment: %j makes it %s', (found, state) =>
-  expect(settled(called, { found, now }).state).toBe(state),
+  expect(settleCall(called, { found, now }).state).toBe(state),
 );

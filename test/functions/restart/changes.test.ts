@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { ListedService } from '../../../functions/contract/protected-caches.ts';
-import type { RestartNote } from '../../../functions/contract/restarts.ts';
-import { noteFor, withHosts } from '../../../functions/restart/changes.ts';
+import type { RestartRecord } from '../../../functions/contract/restarts.ts';
+import { pruneRestartRecord, withHosts } from '../../../functions/restart/changes.ts';
 import { after, aNote, aRestart, at, web } from './fixtures.ts';
 
 const shared = { ...web, caches: ['sessions', 'carts', 'constructor'] } as const;
@@ -10,7 +10,7 @@ const shared = { ...web, caches: ['sessions', 'carts', 'constructor'] } as const
  * Returns the record after these observations. Each has the second at which a host was written and observed, its cache,
  * and the host.
  */
-const seen = (service: ListedService, sightings: readonly [number, string, string][], from?: RestartNote) =>
+const seen = (service: ListedService, sightings: readonly [number, string, string][], from?: RestartRecord) =>
   sightings.reduce(
     (note, [second, cache, address]) =>
       withHosts(note, {
@@ -25,9 +25,9 @@ const seen = (service: ListedService, sightings: readonly [number, string, strin
         ),
       }),
   );
-const restartIn = (note: RestartNote) => note.services['production/web']?.restart;
+const restartIn = (note: RestartRecord) => note.services['production/web']?.restart;
 
-test.each<[string, RestartNote]>([
+test.each<[string, RestartRecord]>([
   ['the first observation of a host', seen(web, [[0, 'sessions', 'a']], aNote())],
   ['the first observation for a cache called constructor', seen(shared, [[0, 'constructor', 'a']], aNote())],
   ['the same host, written again', seen(web, [[0, 'sessions', 'a']])],
@@ -73,14 +73,14 @@ const standing = { carts: [{ reason: 'RestartStuck (production/shop)', lastSeenA
 const stored = { ...seen(shared, [[0, 'carts', 'b']]), standing };
 
 test('hosts from before the setting was last turned on do not indicate a change, but open incidents are kept', () => {
-  expect(noteFor(stored, { installation: 'second', services: [shared] })).toEqual(
+  expect(pruneRestartRecord(stored, { installation: 'second', services: [shared] })).toEqual(
     aNote({ installation: 'second', standing }),
   );
-  expect(noteFor(undefined, { installation: 'first', services: [shared] })).toEqual(aNote());
+  expect(pruneRestartRecord(undefined, { installation: 'first', services: [shared] })).toEqual(aNote());
 });
 
 test('services and caches that are no longer listed are forgotten', () => {
-  const note = noteFor(stored, { installation: 'first', services: [{ ...web, service: 'api' }] });
+  const note = pruneRestartRecord(stored, { installation: 'first', services: [{ ...web, service: 'api' }] });
   expect(note).toEqual(
     aNote({ hosts: { sessions: { address: 'a', changedAt: at(-99), publishedAt: at(-99) } }, standing }),
   );

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { findingsOf, type Inspection } from '../../../functions/restart/findings.ts';
+import { type Inspection, listServiceFindings } from '../../../functions/restart/findings.ts';
 import type { ServiceView } from '../../../functions/restart-ports.ts';
 import { anInspection, answer, aPublication, aService, container, deployed, hostOf, noAnswer } from './fixtures.ts';
 
@@ -11,7 +11,7 @@ const serverless = { publications: [aPublication({}, ['configuration', 'url', 'a
 const failing = [deployed(0, { rollout: 'IN_PROGRESS', running: 0, failed: 3 }), deployed(-9, { isPrimary: false })];
 
 const found = (parts: Partial<Inspection>) =>
-  findingsOf(anInspection(parts)).map(({ reason, detail }) => `${reason}: ${detail}`);
+  listServiceFindings(anInspection(parts)).map(({ reason, detail }) => `${reason}: ${detail}`);
 
 test.each<[string, Partial<Inspection>]>([
   ['reads the host by name', {}],
@@ -94,7 +94,7 @@ test.each([
 );
 
 test("with IAM authentication, a service also needs the cluster's id and Region", () => {
-  const iam = { publications: [aPublication({ hasIamLogin: true })] };
+  const iam = { publications: [aPublication({ usesIamAuth: true })] };
   expect(found({ ...reading('primary', 'region'), ...iam })).toEqual([
     expect.stringMatching(/^RestartRisky.*does not read \/failover\/sessions\/cluster-id:/),
   ]);

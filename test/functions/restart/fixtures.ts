@@ -1,4 +1,4 @@
-import type { Restart, RestartNote } from '../../../functions/contract/restarts.ts';
+import type { Restart, RestartRecord } from '../../../functions/contract/restarts.ts';
 import type { Inspection } from '../../../functions/restart/findings.ts';
 import type { Publication } from '../../../functions/restart/task-definition.ts';
 import type { ContainerView, DeploymentView, ServiceView } from '../../../functions/restart-ports.ts';
@@ -21,7 +21,7 @@ export const aRestart = (parts: Partial<Restart> = {}): Restart => ({
   ...parts,
 });
 
-export const aNote = (parts: Partial<RestartNote> = {}): RestartNote => ({
+export const aNote = (parts: Partial<RestartRecord> = {}): RestartRecord => ({
   installation: 'first',
   hosts: {},
   services: {},
@@ -68,7 +68,7 @@ export const aPublication = (
   cache: 'sessions',
   host: { address: `${hostOf('usw2')}:6379`, members, changedAt: at(0), publishedAt: at(0) },
   ids: ['sessions'],
-  hasIamLogin: false,
+  usesIamAuth: false,
   ...parts,
 });
 

@@ -1,19 +1,19 @@
 import { expect, test } from '@jest/globals';
-import type { ServiceNote } from '../../../functions/contract/restarts.ts';
+import type { ServiceRecord } from '../../../functions/contract/restarts.ts';
 import {
-  followPage,
   isSettled,
-  overPage,
+  listServiceProblems,
   problemPage,
-  problemsOf,
-  type Subject,
+  type ServicePageContext,
+  serviceProblemsResolvedPage,
+  servicesUpdatedPage,
 } from '../../../functions/restart/pages.ts';
 import { messageOf } from '../../support/printed.ts';
 import { configWithPath, east, west } from '../../support/sessions.ts';
 import { aNote, aRestart, web } from './fixtures.ts';
 
 const shared = { ...web, caches: ['sessions', 'carts'] } as const;
-const subjectOf = (cache: string, noted: ServiceNote): Subject => ({
+const subjectOf = (cache: string, noted: ServiceRecord): ServicePageContext => ({
   cache,
   region: west,
   services: [shared, { ...shared, service: 'new' }],
@@ -25,19 +25,19 @@ const stuckBy = (cache: string) => ({
 const unfit = { findings: ['one', 'two'].map((detail) => ({ reason: 'RestartWouldFail', detail })) };
 const risky = { findings: [...unfit.findings, { reason: 'RestartRisky', detail: 'three' }] };
 
-test.each<[string, ServiceNote, string[][]]>([
+test.each<[string, ServiceRecord, string[][]]>([
   ['a stuck restart, under the cache that moved', stuckBy('carts'), [[], ['RestartStuck']]],
   ['the same if that cache is no longer listed, under the first', stuckBy('gone'), [['RestartStuck'], []]],
   ['its findings, under the first', risky, [['RestartWouldFail', 'RestartRisky'], []]],
 ])('a service with two caches is paged once: %s', (_, noted, reasons) =>
-  expect(shared.caches.map((cache) => problemsOf(subjectOf(cache, noted)).map(({ reason }) => reason))).toEqual(
-    reasons,
-  ),
+  expect(
+    shared.caches.map((cache) => listServiceProblems(subjectOf(cache, noted)).map(({ reason }) => reason)),
+  ).toEqual(reasons),
 );
 
 test('the findings of a service share one page, which a stuck restart mutes', () => {
   const subject = subjectOf('sessions', { ...unfit, ...stuckBy('sessions') });
-  const problems = problemsOf(subject);
+  const problems = listServiceProblems(subject);
   expect(problems.map(({ isMuted }) => isMuted)).toEqual([undefined, true]);
   expect(problems.map((problem) => messageOf(problemPage(subject, problem)).body)).toEqual([
     expect.stringMatching(
@@ -51,15 +51,15 @@ test('a service that was listed after the change does not delay the page about t
   expect(isSettled(subjectOf('sessions', { restart: aRestart({ state: 'follows' }) }))).toBe(true));
 
 const followed = { restart: aRestart({ state: 'follows' }) };
-const followBody = (noted: ServiceNote, parts: Partial<Subject> = {}) => {
+const followBody = (noted: ServiceRecord, parts: Partial<ServicePageContext> = {}) => {
   const { subject, body } = messageOf(
-    followPage({ ...subjectOf('sessions', noted), services: [shared], ...parts }, [], []),
+    servicesUpdatedPage({ ...subjectOf('sessions', noted), services: [shared], ...parts }, [], []),
     configWithPath(false),
   );
   return `${subject}\n${body}`;
 };
 
-test.each<[ServiceNote, RegExp]>([
+test.each<[ServiceRecord, RegExp]>([
   [followed, /services have the new endpoint\n.* have picked up the new endpoint, and no old tasks remain\.\nCheck/],
   [{ ...followed, isIdle: true }, /services have no tasks\n.* have no running tasks\.\nScale them up/],
   [
@@ -73,7 +73,10 @@ test.each<[ServiceNote, RegExp]>([
 test("the page about a resolved problem or a finished rollout mentions another service's open problem", () => {
   const subject = subjectOf('sessions', followed);
   const open = ['RestartWouldFail (production/new)'];
-  for (const page of [overPage(subject, ['RestartWouldFail (production/web)'], open), followPage(subject, [], open)])
+  for (const page of [
+    serviceProblemsResolvedPage(subject, ['RestartWouldFail (production/web)'], open),
+    servicesUpdatedPage(subject, [], open),
+  ])
     expect(messageOf(page).body).toContain('Still open: RestartWouldFail (production/new).');
 });
 
@@ -81,9 +84,9 @@ test('both rollout pages mention the network path that is missing from the confi
   const path =
     /Applications in us-west-2 can use a cluster in us-east-1 only if .* does not declare one \(reachesOthers\)/;
   const subject = { ...subjectOf('sessions', stuckBy('sessions')), noPathTo: east };
-  expect(problemsOf(subject).map((each) => messageOf(problemPage(subject, each), configWithPath(false)).body)).toEqual([
-    expect.stringMatching(path),
-  ]);
+  expect(
+    listServiceProblems(subject).map((each) => messageOf(problemPage(subject, each), configWithPath(false)).body),
+  ).toEqual([expect.stringMatching(path)]);
   expect(followBody(followed, { noPathTo: east })).toMatch(path);
   expect(followBody(followed, { noPathTo: east })).toMatch(
     /have the new endpoint, but may not reach it\n.*no old tasks remain\.\nCheck that your application can write.*\n\nApplications in us-west-2/,

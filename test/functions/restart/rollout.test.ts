@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Restart } from '../../../functions/contract/restarts.ts';
-import { judged } from '../../../functions/restart/rollout.ts';
+import { evaluateRestart } from '../../../functions/restart/rollout.ts';
 import type { DeploymentView } from '../../../functions/restart-ports.ts';
 import { after, answer, aRestart, aService, at, deployed, noAnswer } from './fixtures.ts';
 
@@ -9,7 +9,11 @@ const going = { rollout: 'IN_PROGRESS' };
 
 const verdictOf = ({ state, stuck }: Restart) => stuck?.reason ?? state;
 const look = (deployments: readonly DeploymentView[], second: number, unread: string[] = []) =>
-  judged(aRestart({ deployment: 'ours' }), { read: answer(aService({ deployments })), unread, now: after(second) });
+  evaluateRestart(aRestart({ deployment: 'ours' }), {
+    read: answer(aService({ deployments })),
+    unread,
+    now: after(second),
+  });
 
 test.each<[string, DeploymentView[], number, string]>([
   ['only a new deployment is left', [deployed(0)], 60, 'follows'],
@@ -57,16 +61,18 @@ test.each([
   ['still cannot be read', aRestart(), noAnswer, 900, 'Stalled'],
   ['was stuck, and cannot be read', stuck, noAnswer, 60, 'RolledBack'],
 ])('a service that %s', (_, restart, read, second, verdict) =>
-  expect(verdictOf(judged(restart, { read, unread: [], now: after(second) }))).toBe(verdict),
+  expect(verdictOf(evaluateRestart(restart, { read, unread: [], now: after(second) }))).toBe(verdict),
 );
 
 test('a stuck service follows once an operator has deployed it', () => {
   const read = answer(aService({ deployments: [deployed(1000)] }));
-  expect(judged(stuck, { read, unread: [], now: after(1200) })).toEqual(aRestart({ state: 'follows', at: at(1200) }));
+  expect(evaluateRestart(stuck, { read, unread: [], now: after(1200) })).toEqual(
+    aRestart({ state: 'follows', at: at(1200) }),
+  );
 });
 
 const again = (restart: Restart, deployments: DeploymentView[], second: number, unread: string[] | undefined) =>
-  judged(restart, { read: answer(aService({ deployments })), unread, now: after(second) });
+  evaluateRestart(restart, { read: answer(aService({ deployments })), unread, now: after(second) });
 
 test('a deployment that repairs a stuck restart gets 15 minutes of its own', () => {
   const repair = [deployed(1200, going), old];
@@ -83,7 +89,7 @@ test('a release during the rollout does not delay the page', () =>
 
 test('a stalled rollout mentions a hook that waits for a person', () => {
   const read = answer(aService({ hasPauseHook: true, deployments: [deployed(0, going), old] }));
-  expect(judged(aRestart(), { read, unread: [], now: after(900) }).stuck?.detail).toContain('PAUSE hook');
+  expect(evaluateRestart(aRestart(), { read, unread: [], now: after(900) }).stuck?.detail).toContain('PAUSE hook');
 });
 
 test('no service counts as following while its task definition is unreadable, and the known state is kept', () => {
@@ -99,7 +105,7 @@ test.each([
   ['cannot be read', noAnswer, undefined],
   ['has lost the host, but has no tasks', answer(aService({ desired: 0, tasks: 0 })), ['sessions']],
 ])('a service that has followed, and %s, stays as it is', (_, read, unread) =>
-  expect(judged(followed, { read, unread, now: after(5000) })).toBe(followed),
+  expect(evaluateRestart(followed, { read, unread, now: after(5000) })).toBe(followed),
 );
 
 test('a restart that waits for its call is not evaluated', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { Restart, RestartNote } from '../../../functions/contract/restarts.ts';
+import type { Restart, RestartRecord } from '../../../functions/contract/restarts.ts';
 import type { CallResult } from '../../../functions/ports.ts';
-import { lineOf, stateOfService, statesIn } from '../../../functions/restart/service-state.ts';
+import { formatServiceState, listServiceStates, stateOfService } from '../../../functions/restart/service-state.ts';
 import { recordOf } from '../../support/readings.ts';
 import { east, endpointOf, west } from '../../support/sessions.ts';
 import { after, aNote, answer, aRestart, at, noAnswer, web } from './fixtures.ts';
@@ -14,12 +14,14 @@ const noted = (region: string, restart?: Partial<Restart>, checkedAt = at(0)) =>
       services: restart ? { 'production/web': { restart: aRestart(restart) } } : {},
     }),
   );
-const linesOf = (note: CallResult<RestartNote | undefined>, published = [recordOf(west, 2)]) =>
-  statesIn({ regions: [{ region: east, services: [web], note }], published: published[0], now: after(450) }).map(
-    lineOf,
-  );
+const linesOf = (note: CallResult<RestartRecord | undefined>, published = [recordOf(west, 2)]) =>
+  listServiceStates({
+    regions: [{ region: east, services: [web], note }],
+    published: published[0],
+    now: after(450),
+  }).map(formatServiceState);
 
-test.each<[string, CallResult<RestartNote | undefined>]>([
+test.each<[string, CallResult<RestartRecord | undefined>]>([
   ['does not need a restart', noted(west)],
   ['is restarting: ECS is about to be called', noted(west, { state: 'due' })],
   ['is restarting: ECS was called', noted(west, {})],
@@ -48,7 +50,7 @@ test('the state of a service without tasks stays, and its findings come with it'
   const findings = [{ reason: 'RestartRisky', detail: 'why' }];
   const note = answer({ ...noted(west).value, services: { 'production/web': { isIdle: true as const, findings } } });
   const regions = [{ region: east, services: [web], note }];
-  expect(statesIn({ regions, published: recordOf(west, 2), now: after(0) })).toMatchObject([
+  expect(listServiceStates({ regions, published: recordOf(west, 2), now: after(0) })).toMatchObject([
     { state: 'unchanged', detail: 'it has no tasks', isIdle: true, findings },
   ]);
 });

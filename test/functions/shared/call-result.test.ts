@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { FailureKind } from '../../../functions/shared/call-result.ts';
-import { attempt, attemptOrUnknown, failureKindOf, isDenial } from '../../../functions/shared/call-result.ts';
-import { errorMessage, isRefusal } from '../../../functions/shared/errors.ts';
+import { attempt, attemptOrUnknown, classifyCallFailure, isDenial } from '../../../functions/shared/call-result.ts';
+import { errorMessage, isRejectedCall } from '../../../functions/shared/errors.ts';
 import { refusalOrThrow } from '../../../functions/shared/redis-errors.ts';
 
 const coded = (code: string) => Object.assign(new Error('any'), { code });
@@ -34,7 +34,7 @@ test.each<[FailureKind, string, unknown]>([
   ['unknown', 'a text', 'ECONNREFUSED'],
   ['unknown', 'null', null],
 ])('an error from a Region counts as %s: %s', (expected, _, error) => {
-  expect(failureKindOf(error)).toBe(expected);
+  expect(classifyCallFailure(error)).toBe(expected);
 });
 
 test.each<[detail: string, thrown: unknown]>([
@@ -84,7 +84,7 @@ test.each([
   [false, 'ServiceUnavailable'],
   [false, 'States.Timeout'],
 ])('ElastiCache rejected the call: %s for %s', (expected, name) => {
-  expect(isRefusal({ Error: name })).toBe(expected);
+  expect(isRejectedCall({ Error: name })).toBe(expected);
 });
 
 test('only the code for a policy denial counts as a denial', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { explain } from '../../../cli/failure.ts';
+import { explainFailure } from '../../../cli/failure.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
 import { messageOf } from '../../support/printed.ts';
 
@@ -40,7 +40,7 @@ test.each([
   ['because no VPC endpoint policy allows the ssm:PutParameter action', 'no VPC endpoint policy allows'],
 ])('gdf and the pages name the policy of a call that is denied %s', async (reason, named) => {
   const detail = await denied(reason);
-  const line = explain(detail, { region: 'us-west-2', account: '111122223333' });
+  const line = explainFailure(detail, { region: 'us-west-2', account: '111122223333' });
   expect(line).toContain(named);
   expect(line).not.toMatch(/is missing|PolicyArn/);
   expect(pageWith(detail).split('\n')[1]).toContain(`Access is denied: ${named}`);

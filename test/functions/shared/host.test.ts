@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { groupIdOf, hostsIn, isHostOfCluster } from '../../../functions/shared/host.ts';
+import { clusterIdFromHost, extractHosts, isHostOfCluster } from '../../../functions/shared/host.ts';
 
 const host = 'master.carts.abc123.use1.cache.amazonaws.com';
-const isOfCache = (name: string) => groupIdOf(name) !== undefined;
+const isOfCache = (name: string) => clusterIdFromHost(name) !== undefined;
 
 test.each([
   host,
@@ -13,7 +13,7 @@ test.each([
   `${host}:6379,${host}:6380,ssl=true`,
   `--redis-host=${host}`,
 ])('only the host is extracted from %s', (text) => {
-  expect(hostsIn(text, isOfCache)).toEqual([host]);
+  expect(extractHosts(text, isOfCache)).toEqual([host]);
 });
 
 test.each([
@@ -33,5 +33,5 @@ test.each([
 });
 
 test('a longer name that contains the host is another host', () => {
-  expect(hostsIn(`old-${host} ${host}.example.com`, (name) => name === host)).toEqual([]);
+  expect(extractHosts(`old-${host} ${host}.example.com`, (name) => name === host)).toEqual([]);
 });

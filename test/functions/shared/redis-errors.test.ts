@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { CacheFailure } from '../../../functions/shared/redis-errors.ts';
-import { stopsWrites, whyFailed } from '../../../functions/shared/redis-errors.ts';
+import { describeCommandFailure, stopsWrites } from '../../../functions/shared/redis-errors.ts';
 
 test.each<[stops: boolean, failure: Omit<CacheFailure, 'detail'>]>([
   [true, { reach: 'unreachable' }],
@@ -12,5 +12,5 @@ test.each<[stops: boolean, failure: Omit<CacheFailure, 'detail'>]>([
 });
 
 test('a write with an unknown result is described as having no response', () => {
-  expect(whyFailed(undefined)).toBe('no response');
+  expect(describeCommandFailure(undefined)).toBe('no response');
 });

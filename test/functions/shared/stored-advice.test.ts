@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { deletionOf } from '../../../functions/backups/deletion.ts';
-import { failedCluster } from '../../../functions/backups/restore/judge-restored.ts';
+import { buildDeleteCommand } from '../../../functions/backups/deletion.ts';
+import { describeFailedCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { advice, awsText, gdf, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { storedAdvice } from '../../../functions/shared/stored-advice.ts';
@@ -9,13 +9,13 @@ const staging = { account: '', name: 'staging' };
 const inTerminal = { ...staging, awsFlags: ' --profile ops', terminal: { program: 'npx gdf', flags: ' --sandbox' } };
 
 test.each([unnamedDeployment, staging])('the commands of a finding that %j stored are read back', (deployment) => {
-  const todo = advice`Delete it (${deletionOf({ region: 'us-west-2', id: 'c', kind: undefined })}). Then run: ${gdf('restore c --test')}`;
+  const todo = advice`Delete it (${buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined })}). Then run: ${gdf('restore c --test')}`;
   expect(storedAdvice(print(deployment, todo))).toEqual(todo);
 });
 
 test.each([
-  failedCluster({ region: 'us-west-2', replicationGroupId: 'c' }, 'create-failed'),
-  `${awsText(deletionOf({ region: 'us-west-2', id: 'c', kind: undefined }))} Then ${awsText(deletionOf({ region: 'us-west-2', id: 'd', kind: undefined }))}`,
+  describeFailedCluster({ region: 'us-west-2', replicationGroupId: 'c' }, 'create-failed'),
+  `${awsText(buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined }))} Then ${awsText(buildDeleteCommand({ region: 'us-west-2', id: 'd', kind: undefined }))}`,
   'aws elasticache wait replication-group-deleted --region us-west-2',
 ])('each AWS CLI command gets the options that were passed to gdf: %s', (text) => {
   expect(print(inTerminal, storedAdvice(text))).toBe(text.replaceAll('aws ', 'aws --profile ops '));

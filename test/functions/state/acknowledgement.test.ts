@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import {
   acknowledges,
   assessAcknowledgement,
-  mistakenAcknowledgement,
+  findAcknowledgementMistake,
   rememberAcknowledgements,
 } from '../../../functions/state/acknowledgement.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
@@ -91,7 +91,7 @@ test.each<[what: string, known: Known, told?: RegExp]>([
   ['that another Region reports', knowing({ other: 'yes' })],
   ['alongside one that counts', knowing({ own: 'yes', other: right })],
 ])('only a mistaken acknowledgement is reported, tested with one %s', (_, known, told = undefined) => {
-  const problem = mistakenAcknowledgement(known, assessAcknowledgement(known));
+  const problem = findAcknowledgementMistake(known, assessAcknowledgement(known));
   expect(problem).toEqual(told && expect.stringMatching(told));
 });
 

@@ -1,6 +1,11 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { automationInForce, describeSwitch, inForceOf, mayAct } from '../../../functions/state/automation-switch.ts';
+import {
+  describeSwitch,
+  getEffectiveAutomation,
+  mayAct,
+  observedAutomation,
+} from '../../../functions/state/automation-switch.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { instant, now } from '../../support/sessions.ts';
 
@@ -8,7 +13,7 @@ const words = ['off', 'observe', 'approve', 'auto'] as const;
 type Word = (typeof words)[number];
 const inForce = (value: string | object, configured: Word = 'auto') => {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
-  return automationInForce(configured, { read: answered({ value: text, version: 1 }), now: new Date(now) });
+  return getEffectiveAutomation(configured, { read: answered({ value: text, version: 1 }), now: new Date(now) });
 };
 
 test.each(words.flatMap((configured, most) => words.map((word, asked) => [configured, word, Math.min(most, asked)])))(
@@ -22,9 +27,9 @@ test.each(words.flatMap((configured, most) => words.map((word, asked) => [config
 
 test('without an automation switch the configuration applies; an unreadable switch stops automation', () => {
   const at = new Date(now);
-  expect(automationInForce('auto', { read: answered(undefined), now: at })).toEqual({ automation: 'auto' });
+  expect(getEffectiveAutomation('auto', { read: answered(undefined), now: at })).toEqual({ automation: 'auto' });
   for (const outcome of ['dark', 'refused', 'unknown'] as const)
-    expect(automationInForce('auto', { read: failed(outcome), now: at }).automation).toBe('unreadable');
+    expect(getEffectiveAutomation('auto', { read: failed(outcome), now: at }).automation).toBe('unreadable');
   expect([...words, 'unreadable' as const].filter(mayAct)).toEqual(['approve', 'auto']);
 });
 
@@ -59,8 +64,11 @@ test('the description of the automation switch says who set it, until when, and 
     expect(describeSwitch(turned)).toContain(fact);
   expect(describeSwitch(inForce('off'))).toBe('off');
   expect(describeSwitch({ automation: 'unreadable' })).toContain('counts as off');
-  expect(inForceOf({ automation: 'off', switchNote: 'by ada' })).toEqual({ automation: 'off', note: 'by ada' });
-  expect(inForceOf({ automation: 'off' })).toEqual({ automation: 'off' });
+  expect(observedAutomation({ automation: 'off', switchNote: 'by ada' })).toEqual({
+    automation: 'off',
+    note: 'by ada',
+  });
+  expect(observedAutomation({ automation: 'off' })).toEqual({ automation: 'off' });
 });
 
 test('the automation switch never allows more than the configuration, regardless of its value', () => {

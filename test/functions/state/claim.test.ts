@@ -3,18 +3,18 @@ import fc from 'fast-check';
 import type { Decision } from '../../../functions/contract/evidence.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import { guards } from '../../../functions/contract/request.ts';
-import { afterApproval, afterAssessment } from '../../../functions/decision/decide.ts';
+import { chooseNextState, decideAfterApproval } from '../../../functions/decision/decide.ts';
 import { nowIfFresh } from '../../../functions/decision/recheck.ts';
 import { regionsToNudge } from '../../../functions/publication/io/nudge.ts';
 import {
   claimStep,
-  executionArnOf,
   executionName,
+  getClaimOwner,
   isOverdue,
-  ownerOf,
+  ownerExecutionArn,
   stopIfRedriven,
 } from '../../../functions/state/claim.ts';
-import { datastoreOf, datastoresIn } from '../../../functions/state/observation.ts';
+import { getDatastore, listDatastoresInRegion } from '../../../functions/state/observation.ts';
 import { confirmation, justPromotable, policy } from '../../support/evidence.ts';
 import { aRun, claimBy } from '../../support/run.ts';
 import { ago, config, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -22,11 +22,11 @@ import { ago, config, east, instant, now, outside, sessions, west } from '../../
 /** These tests cover how a run claims its datastore, continues and stops. */
 
 test('a datastore is found only by its configured name', () => {
-  expect(datastoreOf(config, 'sessions')).toBe(sessions);
+  expect(getDatastore(config, 'sessions')).toBe(sessions);
   for (const name of ['cart', 'constructor', '__proto__'])
-    expect(() => datastoreOf(config, name)).toThrow(expect.objectContaining({ name: 'UnknownDatastore' }));
-  expect(datastoresIn(config, west).map(([name]) => name)).toEqual(['sessions']);
-  expect(datastoresIn(config, outside)).toEqual([]);
+    expect(() => getDatastore(config, name)).toThrow(expect.objectContaining({ name: 'UnknownDatastore' }));
+  expect(listDatastoresInRegion(config, west).map(([name]) => name)).toEqual(['sessions']);
+  expect(listDatastoresInRegion(config, outside)).toEqual([]);
 });
 
 test('execution names are valid for Step Functions, and differ by transition and attempt', () => {
@@ -57,9 +57,9 @@ test.each([
 test('a redrive counts as another owner of the same execution, and stops before its next change', () => {
   const { execution } = aRun();
   const first = { ...execution, redrive: 1 };
-  expect(ownerOf(execution)).toBe(execution.id);
-  expect(ownerOf(first)).not.toBe(execution.id);
-  expect(executionArnOf(ownerOf(first))).toBe(execution.id);
+  expect(getClaimOwner(execution)).toBe(execution.id);
+  expect(getClaimOwner(first)).not.toBe(execution.id);
+  expect(ownerExecutionArn(getClaimOwner(first))).toBe(execution.id);
   const drive = (run: typeof execution, redrive: number | undefined) => () =>
     stopIfRedriven({ run: aRun({ execution: run }), redrive });
   for (const same of [drive(execution, undefined), drive(execution, 0), drive(first, 1)]) expect(same).not.toThrow();
@@ -105,8 +105,8 @@ test.each([
   ['ask', 'contended', 'close'],
   ['wait', 'contended', 'close'],
 ] as const)('the decision %s with the claim %s leads to %s, and a dry run always ends', (action, claim, next) => {
-  expect(afterAssessment(decided(action), { mode: 'failover', claim })).toBe(next);
-  expect(afterAssessment(decided(action), { mode: 'dry-run', claim })).toBe('close');
+  expect(chooseNextState(decided(action), { mode: 'failover', claim })).toBe(next);
+  expect(chooseNextState(decided(action), { mode: 'dry-run', claim })).toBe('close');
 });
 
 test.each<[action: string, what: string, second: Decision, known: Guard[]]>([
@@ -119,7 +119,7 @@ test.each<[action: string, what: string, second: Decision, known: Guard[]]>([
   ['wait', 'there is no longer an approval request', decided('wait'), [...guards]],
   ['hold', 'the run is now held', decided('hold'), [...guards]],
 ])('after an approval, the decision is %s if %s', (action, _, second, known) => {
-  expect(afterApproval(second, known).action).toBe(action);
+  expect(decideAfterApproval(second, known).action).toBe(action);
 });
 
 test.each([

@@ -4,8 +4,8 @@ import type { MemberView } from '../../../functions/ports.ts';
 import {
   highestCredible,
   isSuspect,
+  markRefutedParameters,
   suspectSeparations,
-  withRefuted,
 } from '../../../functions/state/edited-parameter.ts';
 import { refutedValue } from '../../../functions/state/published-parameter.ts';
 import { isReported, rememberEndpoints } from '../../../functions/state/reported-endpoints.ts';
@@ -108,7 +108,7 @@ test.each<[isRefuted: boolean, what: string, earlier: PublishedEndpoint[]]>([
   const seen = judged({ mine: misnamed }, left);
   expect(suspectSeparations(seen)).toEqual([west]);
   const sources = { members: new Map(Object.entries(left)), earlier: new Map([[west, earlier]]) };
-  expect(refutedValue(withRefuted(seen, sources).published.get(west)) !== undefined).toBe(isRefuted);
+  expect(refutedValue(markRefutedParameters(seen, sources).published.get(west)) !== undefined).toBe(isRefuted);
 });
 
 test('the highest credible value is neither refuted nor suspect', () => {

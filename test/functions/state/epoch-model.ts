@@ -1,7 +1,7 @@
 import type { Epoch } from '../../../functions/contract/epoch.ts';
 import { nextAnnouncement } from '../../../functions/publication/announcement.ts';
 import { highestEpoch, sameEpoch } from '../../../functions/shared/epoch.ts';
-import { type EpochFacts, epochOfPass, epochOfRun } from '../../../functions/state/next-epoch.ts';
+import { choosePassEpoch, chooseRunEpoch, type EpochFacts } from '../../../functions/state/next-epoch.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { now } from '../../support/sessions.ts';
 
@@ -130,7 +130,7 @@ const published = (world: World, { here, by, isCut, isDated }: How & { here: str
       datingSeenAt: isDated ? Object.fromEntries(all.map(([region]) => [region, now])) : {},
     },
   };
-  const parameter = by === 'Reconcile' ? epochOfPass(facts) : epochOfRun(facts, []);
+  const parameter = by === 'Reconcile' ? choosePassEpoch(facts) : chooseRunEpoch(facts, []);
   const key = nextAnnouncement({ epoch: own.key }, { published: parameter, isCertain: true }) ?? own.key;
   return withMember(world, here, { parameter, key, leads: true });
 };

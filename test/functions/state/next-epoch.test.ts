@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { askReleases } from '../../../functions/state/io/ask-releases.ts';
-import { epochOfPass, epochOfRun } from '../../../functions/state/next-epoch.ts';
+import { queryReleases } from '../../../functions/state/io/query-releases.ts';
+import { choosePassEpoch, chooseRunEpoch } from '../../../functions/state/next-epoch.ts';
 import { recordOf } from '../../support/readings.ts';
 import { ago, east, instant, now, outside, west } from '../../support/sessions.ts';
 import { type Facts, intent, noted, observation, promoted } from '../../support/standing.ts';
@@ -36,7 +36,7 @@ test.each<[number, string, Facts]>([
   [2, 'a failover whose clock is beyond 32 bits', { rest: { readAt: Date.parse('2095-01-01') } }],
   [999_999_999_999, 'a failover after a counter of twelve digits', { mine: recordOf(east, 999_999_999_998) }],
 ])('the counter is %i for %s', (counter, _, facts) => {
-  expect(epochOfRun(seenWith(facts), [])).toEqual({ counter, region: west });
+  expect(chooseRunEpoch(seenWith(facts), [])).toEqual({ counter, region: west });
 });
 
 test.each<[number, string, Facts]>([
@@ -47,18 +47,21 @@ test.each<[number, string, Facts]>([
   [8, 'has lost its parameter', { ...lost, rest: noted(intent(7, { publishedAt: instant(now) })) }],
   [1, 'is published for the first time', { ...lost, rest: { memory: { ...memory, sawItselfSecondary: false } } }],
 ])('a run and Reconcile take %i for a primary that %s', (counter, _, facts) => {
-  expect([epochOfRun(seenWith(facts), []), epochOfPass(seenWith(facts))]).toMatchObject([{ counter }, { counter }]);
+  expect([chooseRunEpoch(seenWith(facts), []), choosePassEpoch(seenWith(facts))]).toMatchObject([
+    { counter },
+    { counter },
+  ]);
 });
 
 test('an override of RolesUnclear outranks a successor that cannot be read', () => {
-  expect(epochOfRun(seenWith(again), ['RolesUnclear']).counter).toBe(dated);
+  expect(chooseRunEpoch(seenWith(again), ['RolesUnclear']).counter).toBe(dated);
 });
 
 test('Reconcile outranks the epoch that its Region saw as a secondary, although nothing shows that epoch any more', () => {
   const secondaryAtEpoch = { counter: 40, region: east };
   // No Region has reported that it derives its epochs from the clock, so the clock cannot help.
   const facts = observation({ ...lost, rest: { memory: { sawItselfSecondary: true, secondaryAtEpoch } } });
-  expect(epochOfPass(facts).counter).toBeGreaterThan(secondaryAtEpoch.counter);
+  expect(choosePassEpoch(facts).counter).toBeGreaterThan(secondaryAtEpoch.counter);
 });
 
 const [yes, no, silent] = [async () => true, async () => false, () => Promise.reject(new Error('timeout'))];
@@ -72,6 +75,6 @@ test.each([
   ['a lost Region is not asked', ago(3600), no, promoted, ago(3600)],
 ])('whether another Region dates its moves: %s', async (_, before, answer, facts, after) => {
   const known = before === undefined ? undefined : { datingSeenAt: { [east]: before } };
-  const { datingSeenAt } = await askReleases(answer, { ...observation(facts), known, now });
+  const { datingSeenAt } = await queryReleases(answer, { ...observation(facts), known, now });
   expect(datingSeenAt?.[east]).toBe(after);
 });

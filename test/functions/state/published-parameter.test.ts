@@ -1,15 +1,15 @@
 import { expect, test } from '@jest/globals';
 import {
-  canonical,
+  buildPublishedEndpoint,
+  canonicalJson,
+  getTargetHost,
   isGarbled,
-  namesEndpointsOf,
+  matchesEndpoints,
   parsePublished,
   promotionTime,
   publishedHosts,
-  publishedOf,
   rememberHosts,
   samePublished,
-  targetOf,
   unreadParameters,
 } from '../../../functions/state/published-parameter.ts';
 import { answered, failed, recordOf as published, recordOf } from '../../support/readings.ts';
@@ -24,7 +24,7 @@ const cluster = { ...member, cluster: true, configuration: 'cfg.example' };
 const read = (value: string) => parsePublished(answered({ value, version: 3 }), 'sessions');
 
 test('a published record is read back as it was written, and a missing parameter is a valid result', () => {
-  expect(read(canonical(record))).toEqual(answered(record));
+  expect(read(canonicalJson(record))).toEqual(answered(record));
   expect(parsePublished(answered(undefined), 'sessions')).toEqual(answered(undefined));
   expect(parsePublished(failed('dark'), 'sessions')).toEqual(failed('dark'));
   expect([isGarbled(failed('dark')), isGarbled(undefined)]).toEqual([false, false]);
@@ -45,9 +45,9 @@ test.each([
 
 test('a record has the endpoints that ElastiCache reports, and cannot be built without them', () => {
   const facts = { datastore: 'sessions', region: west, epoch: record.epoch, tls: true, promotedAt: undefined };
-  expect(publishedOf(member, facts)).toEqual({ ...record, tls: true });
+  expect(buildPublishedEndpoint(member, facts)).toEqual({ ...record, tls: true });
   const { reader: _, primary: __, ...rest } = record;
-  expect(publishedOf(cluster, { ...facts, promotedAt: instant(now), separated: true })).toEqual({
+  expect(buildPublishedEndpoint(cluster, { ...facts, promotedAt: instant(now), separated: true })).toEqual({
     ...rest,
     tls: true,
     configuration: 'cfg.example',
@@ -58,7 +58,7 @@ test('a record has the endpoints that ElastiCache reports, and cannot be built w
     { ...member, primary: undefined },
     { ...member, port: 0 },
   ])
-    expect(() => publishedOf(odd, facts)).toThrow(expect.objectContaining({ name: 'PublicationFailed' }));
+    expect(() => buildPublishedEndpoint(odd, facts)).toThrow(expect.objectContaining({ name: 'PublicationFailed' }));
 });
 
 test.each([
@@ -74,7 +74,7 @@ test.each([
   [false, 'another configuration endpoint', { ...bare, configuration: 'x.example' }, cluster],
   [false, 'a primary endpoint of a cluster with cluster mode', { ...record, configuration: 'cfg.example' }, cluster],
 ])('a record matches its cluster: %s, if it specifies %s', (right, _, published, view) => {
-  expect(namesEndpointsOf(published, view, false)).toBe(right);
+  expect(matchesEndpoints(published, view, false)).toBe(right);
 });
 
 const before = instant(ago(500));
@@ -92,7 +92,7 @@ test.each([
 
 test('records are equal whatever the order of their members', () => {
   expect(samePublished(record, { ...Object.fromEntries(Object.entries(record).reverse()), ...record })).toBe(true);
-  expect(canonical({ b: { d: 1, c: [2, { f: 3, e: 4 }] }, a: null })).toBe(
+  expect(canonicalJson({ b: { d: 1, c: [2, { f: 3, e: 4 }] }, a: null })).toBe(
     '{"a":null,"b":{"c":[2,{"e":4,"f":3}],"d":1}}',
   );
   expect(samePublished(record, recordOf(west, 3))).toBe(false);
@@ -109,7 +109,7 @@ test('published endpoints are collected from every readable Region, and the last
   expect(rememberHosts(undefined, { published })).toEqual([endpointOf(east)]);
   const known = ['a', 'b', endpointOf(east), 'c', 'd', 'e', 'f'];
   expect(rememberHosts(known, { published })).toEqual(['b', 'c', 'd', 'e', 'f', endpointOf(east)]);
-  expect([targetOf(record), targetOf(bare)]).toEqual([endpointOf(west), 'no known endpoint']);
+  expect([getTargetHost(record), getTargetHost(bare)]).toEqual([endpointOf(west), 'no known endpoint']);
 });
 
 test('a switchover keeps the cooldown of the last failover', () => {

@@ -2,12 +2,12 @@ import { expect, test } from '@jest/globals';
 import { assess } from '../../../functions/decision/assess.ts';
 import { preferredTarget } from '../../../functions/decision/candidate.ts';
 import { decide } from '../../../functions/decision/decide.ts';
-import type { RivalReport } from '../../../functions/decision/recheck.ts';
-import { overtakenBy, rivalsOf } from '../../../functions/decision/recheck.ts';
+import type { CompetitorReport } from '../../../functions/decision/recheck.ts';
+import { checkOvertaken, listCompetingRegions } from '../../../functions/decision/recheck.ts';
 import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import { unjournaledEpoch } from '../../../functions/state/journal-behind.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
-import { agreedElsewhere, assessRoles } from '../../../functions/state/roles.ts';
+import { assessRoles, describeAgreedMismatch } from '../../../functions/state/roles.ts';
 import { answered, failed, primaryLost, probeMemory, recordOf, witnessAnswer } from '../../support/readings.ts';
 import { ago, east, groupView, now, outside, west } from '../../support/sessions.ts';
 import { memory } from '../../support/standing.ts';
@@ -152,7 +152,12 @@ test('if Regions see different members, only one Region may promote itself', () 
 const view = (of: string, status = 'available') => answered(threeView(of, { status }));
 const publishes = (counter: number, region: string) => ({ published: answered(recordOf(region, counter)) });
 test.each<
-  [stopped: string | undefined, what: string, report: Partial<RivalReport>, before?: CallResult<GroupView> | 'none']
+  [
+    stopped: string | undefined,
+    what: string,
+    report: Partial<CompetitorReport>,
+    before?: CallResult<GroupView> | 'none',
+  ]
 >([
   [undefined, 'nothing was heard', {}],
   [undefined, 'it is unreachable, and its record too', { group: failed('dark'), published: failed('dark') }],
@@ -172,7 +177,7 @@ test.each<
   ['2 us-west-2', 'it published a higher epoch', { group: failed('dark'), ...publishes(2, west) }],
 ])('right before a promotion, the other Region stops it with "%s": %s', (stopped, _, report, before = view(east)) => {
   const known = before === 'none' ? { groups: new Map() } : groups(west, before);
-  const found = overtakenBy(lostForThird(known), {
+  const found = checkOvertaken(lostForThird(known), {
     rival: west,
     from: east,
     group: failed('unknown'),
@@ -180,7 +185,7 @@ test.each<
     ...report,
   });
   expect(found).toEqual(stopped === undefined ? undefined : expect.stringContaining(stopped));
-  expect(rivalsOf(lostForThird(), east)).toEqual([west]);
+  expect(listCompetingRegions(lostForThird(), east)).toEqual([west]);
 });
 
 test.each([
@@ -193,5 +198,5 @@ test.each([
     [east, theirs],
     [outside, failed('dark')],
   ]);
-  expect(agreedElsewhere(primaryLost({ groups }), west) !== undefined).toBe(isAgreed);
+  expect(describeAgreedMismatch(primaryLost({ groups }), west) !== undefined).toBe(isAgreed);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import type { Fence, FenceAnswer, FencedShard } from '../../../functions/contract/fence.ts';
-import { fenceOf, toNote } from '../../../functions/contract/journal.ts';
-import { whyUnproven } from '../../../functions/failover/outcome.ts';
-import { afterRenewal, obstacleIn } from '../../../functions/switchover/fence.ts';
+import type { Fence, FencedShard, FenceResponse } from '../../../functions/contract/fence.ts';
+import { fromStoredFence, toStoredFence } from '../../../functions/contract/journal.ts';
+import { findUnprovenReason } from '../../../functions/failover/outcome.ts';
+import { applyRenewal, findFenceBlocker } from '../../../functions/switchover/fence.ts';
 import type { CallResult } from '../../../functions/views.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { ago, east, instant, now } from '../../support/sessions.ts';
@@ -17,19 +17,19 @@ const held: Fence = {
   shards: [{ shard: '0', process: 'p1', position: 1_000 }],
 };
 const primary: FencedShard = { shard: '0', marked: true, role: 'master', process: 'p1', position: 1_000 };
-const answer = (shard: Partial<FencedShard>): { outcome: 'answered'; value: FenceAnswer } => ({
+const answer = (shard: Partial<FencedShard>): { outcome: 'answered'; value: FenceResponse } => ({
   outcome: 'answered',
   value: { shards: [{ ...primary, ...shard }] },
 });
 const renewed = (shard: Partial<FencedShard>, fence = held, at = now): Fence =>
-  afterRenewal(fence, answer(shard), { now: new Date(at), until: at + 15 * second });
+  applyRenewal(fence, answer(shard), { now: new Date(at), until: at + 15 * second });
 
 test('a fence that held until the old primary became a replica proves that no write was lost', () => {
   const waiting = renewed({ position: 1_000 + 3 * 14 });
-  expect(whyUnproven(waiting)).toMatch(/not yet been observed as a replica/);
+  expect(findUnprovenReason(waiting)).toMatch(/not yet been observed as a replica/);
   const demoted = renewed({ role: 'slave', process: 'p1', position: 9_999 }, waiting);
   expect(demoted.demotedAt).toBe(instant(now));
-  expect(whyUnproven(demoted)).toBeUndefined();
+  expect(findUnprovenReason(demoted)).toBeUndefined();
 });
 
 test.each<[string, Partial<FencedShard>, RegExp]>([
@@ -45,8 +45,8 @@ test.each<[string, Partial<FencedShard>, RegExp]>([
   ['it rejected the pause', { refusal: 'LOADING' }, /responded with LOADING/],
 ])('a fence no longer proves anything if %s', (_, shard, why) => {
   const broken = renewed(shard);
-  expect(whyUnproven(broken)).toMatch(why);
-  expect(whyUnproven(renewed({ role: 'slave' }, broken))).toMatch(why);
+  expect(findUnprovenReason(broken)).toMatch(why);
+  expect(findUnprovenReason(renewed({ role: 'slave' }, broken))).toMatch(why);
 });
 
 const counted: Fence = { ...held, changes: { 0: { count: 40, savedAt: 7 } } };
@@ -60,7 +60,7 @@ test.each<[string, FencedShard['changes'], RegExp]>([
 ])(
   'when the stream contains timestamps, the change count decides whether a write got through: it %s',
   (_, changes, why) => {
-    expect(whyUnproven(renewed({ position: 1_000 + 10 * 53 + 14, changes }, counted))).toMatch(why);
+    expect(findUnprovenReason(renewed({ position: 1_000 + 10 * 53 + 14, changes }, counted))).toMatch(why);
   },
 );
 
@@ -71,44 +71,44 @@ test('a write counts against the count of changes only within the lease', () => 
 });
 
 test('the journal stores the count outside the fence, which earlier versions parse strictly', () => {
-  expect(toNote(counted).fence).toStrictEqual(held);
-  expect(fenceOf(toNote(counted))).toStrictEqual(counted);
+  expect(toStoredFence(counted).fence).toStrictEqual(held);
+  expect(fromStoredFence(toStoredFence(counted))).toStrictEqual(counted);
 });
 
 test('a fence proves nothing if a node was unreachable for longer than writes were paused', () => {
-  const unreached = afterRenewal(
+  const unreached = applyRenewal(
     held,
     { outcome: 'answered', value: { shards: [] } },
     { now: new Date(now), until: now + 15 * second },
   );
-  expect(whyUnproven(renewed({ role: 'slave' }, unreached, now + 14 * second))).toMatch(/may have ended after/);
+  expect(findUnprovenReason(renewed({ role: 'slave' }, unreached, now + 14 * second))).toMatch(/may have ended after/);
 });
 
 test('a failover within the old Region is not mistaken for the end of the switchover', () => {
   const replaced = renewed({ role: 'slave', process: 'p2' });
-  expect(whyUnproven(replaced)).toMatch(/replaced/);
+  expect(findUnprovenReason(replaced)).toMatch(/replaced/);
   // The endpoint first resolved to the old node, and now resolves to the new one.
   const twoPrimaries = renewed({ process: 'p2' }, renewed({ role: 'slave' }));
   expect(twoPrimaries.demotedAt).toBeUndefined();
-  expect(whyUnproven(twoPrimaries)).toMatch(/replaced/);
+  expect(findUnprovenReason(twoPrimaries)).toMatch(/replaced/);
 });
 
 test('the proof still stands if the old primary becomes unreachable after it became a replica', () => {
   const demoted = renewed({ role: 'slave' });
-  const dark = afterRenewal(
+  const dark = applyRenewal(
     demoted,
     { outcome: 'dark', detail: 'timeout' },
     { now: new Date(now + 60 * second), until: 0 },
   );
-  expect(whyUnproven(dark)).toBeUndefined();
+  expect(findUnprovenReason(dark)).toBeUndefined();
 });
 
 test('a fence that expired before its renewal proves nothing', () => {
   const late = held.until + 1;
-  expect(whyUnproven(renewed({ role: 'slave' }, held, late))).toMatch(/may have ended after/);
-  const silent = afterRenewal(held, { outcome: 'dark', detail: 'timeout' }, { now: new Date(late), until: late });
-  expect(whyUnproven(silent)).toMatch(/may have ended after/);
-  expect(whyUnproven(undefined)).toMatch(/is unknown/);
+  expect(findUnprovenReason(renewed({ role: 'slave' }, held, late))).toMatch(/may have ended after/);
+  const silent = applyRenewal(held, { outcome: 'dark', detail: 'timeout' }, { now: new Date(late), until: late });
+  expect(findUnprovenReason(silent)).toMatch(/may have ended after/);
+  expect(findUnprovenReason(undefined)).toMatch(/is unknown/);
 });
 
 test.each<[Partial<FencedShard>, string | undefined]>([
@@ -120,17 +120,17 @@ test.each<[Partial<FencedShard>, string | undefined]>([
   [{ marked: false, refusal: 'NOPERM' }, 'FenceForbidden'],
   [{ marked: false, refusal: 'READONLY' }, 'FenceUnavailable'],
 ])('for a fence, a primary with %j meets the guard %s', (shard, guard) => {
-  expect(obstacleIn(answer(shard))?.guard).toBe(guard);
+  expect(findFenceBlocker(answer(shard))?.guard).toBe(guard);
 });
 
 const tried = (parts: Partial<FencedShard>, detail?: string) =>
-  answered<FenceAnswer>({ shards: [{ shard: '0', role: 'master', marked: true, ...parts }], detail });
-test.each<[guard: string | undefined, what: string, CallResult<FenceAnswer>]>([
+  answered<FenceResponse>({ shards: [{ shard: '0', role: 'master', marked: true, ...parts }], detail });
+test.each<[guard: string | undefined, what: string, CallResult<FenceResponse>]>([
   ['EngineTooOld', 'its version has no patch number', tried({ engine: 'redis 6.2' })],
   ['FenceUnavailable', 'FenceCache is not responding', failed('dark')],
   ['FenceUnavailable', 'no shard responds', answered({ shards: [] })],
   ['FenceUnavailable', 'not every shard was found', tried({}, 'a shard is missing')],
   ['FenceUnavailable', 'a shard is not responding', tried({ marked: false })],
 ])('%s blocks a switchover if %s', (guard, _, result) => {
-  expect(obstacleIn(result)?.guard).toBe(guard);
+  expect(findFenceBlocker(result)?.guard).toBe(guard);
 });

@@ -1,6 +1,6 @@
 import { automaticPromotions, type Promotion } from '../../../sandbox/checkers/reading/roles.ts';
 import { trueStatesDuring } from '../../../sandbox/checkers/reading/true-state.ts';
-import type { PromiseId, RunRecord, Violation } from '../../../sandbox/checkers.ts';
+import type { GuaranteeId, RunRecord, Violation } from '../../../sandbox/checkers.ts';
 
 /** The three ways in which a failover can do harm, counted separately. */
 export interface Tally {
@@ -20,8 +20,8 @@ const LATEST_LOOK_MS = 15_000;
  * state.
  */
 export const tallyOf = (record: RunRecord, violations: readonly Violation[]): Tally => {
-  const found = (...ids: readonly PromiseId[]) => violations.filter(({ id }) => ids.includes(id));
-  const untrue = automaticPromotions(record).filter((promotion) => wasFine(record, promotion));
+  const found = (...ids: readonly GuaranteeId[]) => violations.filter(({ id }) => ids.includes(id));
+  const untrue = automaticPromotions(record).filter((promotion) => wasHealthy(record, promotion));
   return {
     falsePromotions: new Set([...found('N1', 'N2'), ...untrue].map(({ at }) => at)).size,
     duplicatePromotions: found('N8', 'N11', 'N12').length,
@@ -33,11 +33,11 @@ export const tallyOf = (record: RunRecord, violations: readonly Violation[]): Ta
  * Whether the primary was up, served clients and was reachable from outside, from the last possible reading until the
  * call.
  */
-const wasFine = (record: RunRecord, { at, from, named: { name } }: Promotion): boolean =>
+const wasHealthy = (record: RunRecord, { at, from, named: { name } }: Promotion): boolean =>
   from !== undefined &&
   trueStatesDuring(record, { from: at - LATEST_LOOK_MS, to: at }).every(
     (trueState) =>
-      !trueState.isDark(from) &&
+      !trueState.isUnreachable(from) &&
       trueState.serves(from, name) &&
       trueState.reaches('outside', from, 'clients') &&
       !trueState.clientsFail(name),

@@ -3,7 +3,7 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { readSettings } from '../../../functions/middleware/settings.ts';
 import type { LambdaContext, LambdaHandler } from '../../../functions/middleware/step.ts';
 import type { Deadlines } from '../../../functions/middleware/transport.ts';
-import { type AskedCall, answeringRegion } from '../../../sandbox/aws/front.ts';
+import { type DirectCall, getServingRegion } from '../../../sandbox/aws/front.ts';
 import type { FunctionSpec, RoleCredentials } from '../../../sandbox/lambda.ts';
 import { wireRequest } from '../../support/direct-transport.ts';
 import type { Code } from './handlers.ts';
@@ -156,7 +156,7 @@ export class Container {
     const operation = command.constructor.name.replace(/Command$/, '');
     const invocation = this.invocation?.awsRequestId;
     const service = services[String(client.config.serviceId)];
-    const region = answeringRegion(service ?? '', await asked(client.config.region));
+    const region = getServingRegion(service ?? '', await asked(client.config.region));
     const key = () =>
       `${invocation} ${client.config.serviceId} ${region} ${operation} ${JSON.stringify(command.input)}`;
     if (operation === 'DescribeTaskDefinition') this.worn = true;
@@ -172,7 +172,7 @@ export class Container {
   }
 
   async #told(
-    call: AskedCall,
+    call: DirectCall,
     deadlines: Deadlines,
   ): Promise<{ output: unknown } | { say: NonNullable<Passed['told']> }> {
     const { ask, answered } = this.#surroundings;

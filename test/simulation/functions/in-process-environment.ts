@@ -1,5 +1,5 @@
 import type { Clock } from '../../../sandbox/clock.ts';
-import type { Ending, ExecutionEnvironment } from '../../../sandbox/lambda/ports.ts';
+import type { EnvironmentResult, ExecutionEnvironment } from '../../../sandbox/lambda/ports.ts';
 import type { InvokeMessage } from '../../../sandbox/lambda/worker/protocol.ts';
 import type { FunctionSpec } from '../../../sandbox/lambda.ts';
 import type { Container } from './container.ts';
@@ -20,7 +20,7 @@ const heapMb = 64;
 export class InProcessEnvironment implements ExecutionEnvironment {
   readonly spec: FunctionSpec;
   readonly logStream: string;
-  readonly started: Promise<Ending>;
+  readonly started: Promise<EnvironmentResult>;
   readonly container: Container;
   invocations = 0;
   ended = false;
@@ -28,7 +28,7 @@ export class InProcessEnvironment implements ExecutionEnvironment {
   /** The function crashes after its next write to the journal, or when it returns. */
   diesAfterRecord = false;
   readonly #clock: Clock;
-  #finish: ((ending: Ending) => void) | undefined;
+  #finish: ((ending: EnvironmentResult) => void) | undefined;
 
   constructor({ spec, logStream, container, clock, coldStartMs }: EnvironmentOptions) {
     this.spec = spec;
@@ -45,7 +45,7 @@ export class InProcessEnvironment implements ExecutionEnvironment {
     return this.container.invocation !== undefined;
   }
 
-  run(message: InvokeMessage): Promise<Ending> {
+  run(message: InvokeMessage): Promise<EnvironmentResult> {
     if (this.ended) return Promise.resolve({ kind: 'exit', code: 1, killed: true });
     this.invocations += 1;
     return new Promise((resolve) => {
@@ -87,7 +87,7 @@ export class InProcessEnvironment implements ExecutionEnvironment {
     this.#finish?.(ending);
   }
 
-  async #outcome(payload: string, context: NonNullable<Container['invocation']>): Promise<Ending> {
+  async #outcome(payload: string, context: NonNullable<Container['invocation']>): Promise<EnvironmentResult> {
     try {
       const result = await this.container.handle(JSON.parse(payload), context);
       return { kind: 'result', payload: JSON.stringify(result) ?? 'null', heapMb };

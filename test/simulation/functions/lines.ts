@@ -1,5 +1,5 @@
 import { metrics } from '../../../functions/contract/names.ts';
-import { summary } from '../../../functions/middleware/summary.ts';
+import { toLoggable } from '../../../functions/middleware/loggable.ts';
 import type { Clock, Dimensions, Log, Meter } from '../../../functions/ports.ts';
 
 type Say = (line: string) => void;
@@ -8,7 +8,7 @@ type Say = (line: string) => void;
 export const logLines = (service: string, { clock, say }: { clock: Clock; say: Say }): Log => {
   const write = (level: 'INFO' | 'WARN', message: string, fields: Readonly<Record<string, unknown>> = {}): void => {
     const timestamp = clock.now().toISOString();
-    say(JSON.stringify({ level, message, timestamp, service, sampling_rate: 0, ...Object(summary(fields)) }));
+    say(JSON.stringify({ level, message, timestamp, service, sampling_rate: 0, ...Object(toLoggable(fields)) }));
   };
   return {
     info: (message, fields) => write('INFO', message, fields),

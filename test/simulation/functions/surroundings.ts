@@ -2,7 +2,7 @@ import type { HttpHandler } from '@smithy/core/protocols';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Deadlines } from '../../../functions/middleware/transport.ts';
-import type { AskedCall, ServiceAnswer } from '../../../sandbox/aws/front.ts';
+import type { DirectCall, DirectCallResult } from '../../../sandbox/aws/front.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 
 /** The services that a run provides to a container. */
@@ -23,7 +23,7 @@ export interface Surroundings {
 }
 
 /** Makes an AWS call without the SDK, with the client's deadlines. Rejects as the transport would. */
-export type Ask = (call: AskedCall, deadlines: Deadlines) => Promise<ServiceAnswer>;
+export type Ask = (call: DirectCall, deadlines: Deadlines) => Promise<DirectCallResult>;
 
 /**
  * A network whose operations all run through `heard`. `network` is called for each operation, because a container

@@ -1,9 +1,9 @@
-import { type Content, contentOf } from '../../../sandbox/aws/services/s3.ts';
+import { contentFromBytes, type ObjectContent } from '../../../sandbox/aws/services/s3.ts';
 import { type Cluster, slotOfKey } from './cluster.ts';
 import type { Entry } from './dataset.ts';
 
 /** The model's form of an RDB file: each key with its value and the time at which it expires. */
-export const dumpOf = (cluster: Cluster, node?: string): readonly Content[] => {
+export const dumpOf = (cluster: Cluster, node?: string): readonly ObjectContent[] => {
   const nodes = node === undefined ? cluster.leaders : cluster.nodes.filter(({ id }) => id === node);
   if (nodes.some(({ running }) => !running)) throw new Error(`a node of ${cluster.id} is down`);
   return nodes.map(({ data }) => fileOf(data.entries));
@@ -13,7 +13,7 @@ export const dumpOf = (cluster: Cluster, node?: string): readonly Content[] => {
  * Loads the keys of the files into the cluster, whichever shards they came from. Like a real primary, it skips those that
  * have expired. Throws if a file is not one of the model's.
  */
-export const loaded = (cluster: Cluster, contents: readonly Content[], now: number): Cluster => {
+export const loaded = (cluster: Cluster, contents: readonly ObjectContent[], now: number): Cluster => {
   for (const [key, value, expiresAt] of contents.flatMap(entriesOf))
     if (expiresAt === null || expiresAt > now)
       cluster.shardOf(slotOfKey(key)).leader.data.set(key, value, expiresAt ?? undefined);
@@ -22,9 +22,9 @@ export const loaded = (cluster: Cluster, contents: readonly Content[], now: numb
 };
 
 /** Distributes the keys of one file across several files. */
-export const split = (content: Content, parts: number): readonly Content[] =>
+export const split = (content: ObjectContent, parts: number): readonly ObjectContent[] =>
   Array.from({ length: parts }, (_, part) => fileOf(entriesOf(content).filter((_, index) => index % parts === part)));
 
-const fileOf = (entries: readonly Entry[]): Content => contentOf(Buffer.from(JSON.stringify(entries)));
+const fileOf = (entries: readonly Entry[]): ObjectContent => contentFromBytes(Buffer.from(JSON.stringify(entries)));
 
-const entriesOf = (content: Content): readonly Entry[] => JSON.parse(Buffer.from(content.bytes()).toString());
+const entriesOf = (content: ObjectContent): readonly Entry[] => JSON.parse(Buffer.from(content.bytes()).toString());

@@ -1,5 +1,5 @@
 import type { CacheConnection, CacheNetwork } from '../../../functions/middleware/cache-network.ts';
-import type { Backing } from '../../../sandbox/aws/services/elasticache/model.ts';
+import type { CacheDataPlane } from '../../../sandbox/aws/services/elasticache/model.ts';
 
 export const east = { region: 'us-east-1', id: 'sessions-use1' };
 export const west = { region: 'us-west-2', id: 'sessions-usw2' };
@@ -12,7 +12,7 @@ export const westHost = 'sessions-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com';
  * second, and gives up its primary after 5 s of silence. There are two implementations: the model under a virtual
  * clock, and real servers.
  */
-export interface ContractStage extends Pick<Backing, 'promote' | 'demote' | 'separate'> {
+export interface ContractStage extends Pick<CacheDataPlane, 'promote' | 'demote' | 'separate'> {
   readonly port: number;
   readonly networkFrom: (region: string) => CacheNetwork;
   readonly sleep: (ms: number) => Promise<void>;

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from '@jest/globals';
 import type { CacheConnection } from '../../../functions/middleware/cache-network.ts';
-import { cacheFailureOf } from '../../../functions/shared/redis-errors.ts';
-import { pingBytes, replicationOfInfo } from '../../../functions/shared/replication-info.ts';
+import { classifyCacheFailure } from '../../../functions/shared/redis-errors.ts';
+import { parseReplicationInfo, pingBytes } from '../../../functions/shared/replication-info.ts';
 import type { Condition, ContractStage, LoneServer } from './contract-stage.ts';
 import { east, eastHost, eastReader, nodeOf, outcomeOf, targetOf, using, west, westHost } from './contract-stage.ts';
 
@@ -25,7 +25,7 @@ const refused: readonly (readonly [host: string, word: Word, message: string])[]
 ];
 
 /** Tests that both the model and real servers in two Regions must pass. */
-export const holdsToContract = (open: () => Promise<ContractStage>): void => {
+export const testContract = (open: () => Promise<ContractStage>): void => {
   let stage: ContractStage;
   const opened: ContractStage[] = [];
   afterEach(async () => {
@@ -45,7 +45,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     const lines = (await info(host)).trim().split('\r\n').slice(1);
     return new Map(lines.map((line) => [line.split(':', 1)[0] ?? '', line.replace(/^[^:]*:/, '')]));
   };
-  const place = async (host: string) => replicationOfInfo(await info(host));
+  const place = async (host: string) => parseReplicationInfo(await info(host));
   const arrives = (host: string, key: string, value: string | null) =>
     stage.until(async () => (await call(host, 'GET', key)) === value);
   /** Stores a key, and waits until both Regions hold it. */
@@ -228,7 +228,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     const reachAfter = (work: Promise<unknown>) =>
       stage.done(work).then(
         () => 'alive',
-        (error: unknown) => cacheFailureOf(error).reach,
+        (error: unknown) => classifyCacheFailure(error).reach,
       );
     await stage.until(async () => (await reachAfter(node.call('PING'))) === 'unreachable');
     expect(await reachAfter(openOne())).toBe('unreachable');

@@ -1,6 +1,6 @@
 import { describe } from '@jest/globals';
-import { holdsToContract, saysInCondition } from './contract.ts';
+import { saysInCondition, testContract } from './contract.ts';
 import { loneServer, realStage } from './real-stage.ts';
 
-describe('real servers in two Regions', () => holdsToContract(realStage));
+describe('real servers in two Regions', () => testContract(realStage));
 describe('a real server', () => saysInCondition(loneServer));

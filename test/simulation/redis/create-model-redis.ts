@@ -65,7 +65,7 @@ export const createModelRedis = (options: ModelOptions): ModelRedis => {
       reachable.directory.remove(cluster);
     },
     inRegion: {
-      answersWrite: (ref) => find(ref).leaders.every((node) => node.answersWrite()),
+      respondsToWrites: (ref) => find(ref).leaders.every((node) => node.respondsToWrites()),
       failover: nemesis.failoverWithin,
     },
     networkFrom: (from, traffic = 'cache', sendOut = unrecorded) => networkFrom({ from, traffic, sendOut }, reachable),
@@ -88,16 +88,16 @@ const store = (cluster: Cluster, content: Readonly<Record<string, string>>, expi
 };
 
 const truthOf = (lookUp: (ref: ClusterRef) => Cluster | undefined, { clock }: Surroundings): ModelRedis['truth'] => {
-  const takesWrites = (ref: ClusterRef): boolean =>
+  const acceptsWrites = (ref: ClusterRef): boolean =>
     lookUp(ref)?.leaders.every(({ awake, role }) => awake && role === 'master') === true;
   return {
     has: (ref, tag) => lookUp(ref)?.shardOf(slotOfKey(tag)).leader.data.get(tag, clock.now()) !== undefined,
     get: (ref, key) => lookUp(ref)?.shardOf(slotOfKey(key)).leader.data.get(key, clock.now()),
     keys: (ref) => lookUp(ref)?.leaders.reduce((sum, { data }) => sum + data.theirs, 0) ?? 0,
-    takesWrites,
+    acceptsWrites,
     isPaused: (ref) => lookUp(ref)?.leaders.some(({ isPaused }) => isPaused) === true,
     serves: (ref, password) =>
-      takesWrites(ref) &&
+      acceptsWrites(ref) &&
       lookUp(ref)?.password === password &&
       lookUp(ref)?.leaders.some(({ ailments }) => ailments.has('oom')) === false,
   };

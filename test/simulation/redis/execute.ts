@@ -1,4 +1,4 @@
-import { isTokenFor } from '../../../sandbox/redis/iam-login.ts';
+import { isTokenFor } from '../../../sandbox/redis/iam-auth.ts';
 import { slotOfKey } from './cluster.ts';
 import { type Command, commands } from './commands.ts';
 import type { Node } from './node.ts';

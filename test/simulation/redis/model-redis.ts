@@ -1,6 +1,6 @@
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Place } from '../../../sandbox/aws/service.ts';
-import type { Backing, ClusterRef } from '../../../sandbox/aws/services/elasticache/model.ts';
+import type { CacheDataPlane, ClusterRef } from '../../../sandbox/aws/services/elasticache/model.ts';
 import type { EndpointNames, NamedCluster } from '../../../sandbox/aws/services/elasticache/names.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 import type { History } from '../../../sandbox/history.ts';
@@ -81,7 +81,7 @@ interface GroundTruth {
   /** How many keys applications keep on the cluster's primary nodes. */
   readonly keys: (cluster: ClusterRef) => number;
   /** Whether every shard's primary node runs, and accepts writes. */
-  readonly takesWrites: (cluster: ClusterRef) => boolean;
+  readonly acceptsWrites: (cluster: ClusterRef) => boolean;
   /** Whether one of these nodes has paused writes. `takesWrites` and `serves` ignore this. */
   readonly isPaused: (cluster: ClusterRef) => boolean;
   /** Like `takesWrites`, but for an application with this password. A full cache also rejects its writes. */
@@ -89,7 +89,7 @@ interface GroundTruth {
 }
 
 /** A bad condition of one node, until it is cleared. Its errors are those of Redis. */
-export type Ailment =
+export type NodeCondition =
   | 'loading'
   | 'busy'
   | 'oom'
@@ -109,7 +109,7 @@ export type Ailment =
 /**
  * The nodes that a fault affects, in the whole cluster or in one of its shards (from 0). Default: the primary nodes.
  */
-export interface Victims extends ClusterRef {
+export interface FaultTargets extends ClusterRef {
   readonly shard?: number;
   readonly nodes?: 'primary' | 'replica' | 'all';
 }
@@ -121,24 +121,24 @@ export interface Victims extends ClusterRef {
  */
 export interface Nemesis {
   /** Kills the processes: connections close, nothing listens, data is lost. */
-  readonly kill: (victims: Victims) => void;
+  readonly kill: (victims: FaultTargets) => void;
   /**
    * Starts killed processes again, without data and in their old role. The replicas of an empty primary become empty
    * too.
    */
-  readonly restart: (victims: Victims) => void;
+  readonly restart: (victims: FaultTargets) => void;
   /**
    * Like SIGSTOP: connections are accepted, but nothing is answered. What arrives in the meantime is executed after
    * `thaw`, even if its client has left.
    */
-  readonly freeze: (victims: Victims) => void;
-  readonly thaw: (victims: Victims) => void;
-  readonly ail: (victims: Victims, ailment: Ailment) => void;
-  readonly cure: (victims: Victims, ailment?: Ailment) => void;
+  readonly freeze: (victims: FaultTargets) => void;
+  readonly thaw: (victims: FaultTargets) => void;
+  readonly ail: (victims: FaultTargets, ailment: NodeCondition) => void;
+  readonly cure: (victims: FaultTargets, ailment?: NodeCondition) => void;
   /** Refuses every command with this error reply. Undefined ends it. */
-  readonly refuse: (victims: Victims, error: string | undefined) => void;
+  readonly refuse: (victims: FaultTargets, error: string | undefined) => void;
   /** Makes every command take this much longer. 0 ends it. */
-  readonly slow: (victims: Victims, ms: number) => void;
+  readonly slow: (victims: FaultTargets, ms: number) => void;
   /** Changes the password of the cluster. Undefined removes it. Open connections stay open. */
   readonly changePassword: (cluster: ClusterRef, password: string | undefined) => void;
   /** Deletes all keys, as FLUSHALL does: the replication stream goes on. */
@@ -146,9 +146,9 @@ export interface Nemesis {
   /** Sets a key on the primary node of its shard, or deletes the key as an eviction does. */
   readonly overwrite: (cluster: ClusterRef, key: string, value: string | undefined) => void;
   /** The nodes forget their replication history, so each copies everything again. */
-  readonly fullResync: (victims: Victims) => void;
+  readonly fullResync: (victims: FaultTargets) => void;
   /** In-Region failover of one shard (or all): the first running replica becomes its primary node. */
-  readonly failoverWithin: (victims: Victims) => void;
+  readonly failoverWithin: (victims: FaultTargets) => void;
 }
 
 /**
@@ -159,7 +159,7 @@ export interface Nemesis {
  * (detail `node`, `cluster`, and `dropped`: users' keys that only this node had), `redis:LinkDown`, `redis:LinkUp`,
  * and `redis:Paused` (see sandbox/history.ts).
  */
-export interface ModelRedis extends Backing {
+export interface ModelRedis extends CacheDataPlane {
   /**
    * The network as `TouchCache` in that Region sees it. `traffic` is the kind of its packets, by default `cache`.
    * Planned faults can affect only messages that are announced to `sendOut`, by default none.

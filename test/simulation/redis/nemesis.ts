@@ -1,6 +1,6 @@
 import type { ClusterRef } from '../../../sandbox/aws/services/elasticache/model.ts';
 import { type Cluster, type Shard, slotOfKey } from './cluster.ts';
-import type { Nemesis, Victims } from './model-redis.ts';
+import type { FaultTargets, Nemesis } from './model-redis.ts';
 import type { Node } from './node.ts';
 import { randomId, type Surroundings } from './surroundings.ts';
 
@@ -11,7 +11,7 @@ type Condition = 'up' | 'partial' | 'down' | 'frozen';
 
 export const createNemesis = (find: Find, around: Surroundings): Nemesis => {
   const conditions = new Map<Cluster, Condition>();
-  const strike = (what: string, victims: Victims, hit: (node: Node) => void, more: object = {}): void => {
+  const strike = (what: string, victims: FaultTargets, hit: (node: Node) => void, more: object = {}): void => {
     const cluster = find(victims);
     const nodes = chosen(cluster, victims);
     const shards = [...new Set(nodes.map(({ shard }) => shard))];
@@ -80,7 +80,7 @@ const conditionOf = ({ leaders }: Cluster): Condition => {
 const shardsOf = ({ shards }: Cluster, index: number | undefined): readonly Shard[] =>
   index === undefined ? shards : shards.slice(index, index + 1);
 
-const chosen = (cluster: Cluster, { shard, nodes = 'primary' }: Victims): readonly Node[] =>
+const chosen = (cluster: Cluster, { shard, nodes = 'primary' }: FaultTargets): readonly Node[] =>
   shardsOf(cluster, shard).flatMap((one) =>
     one.nodes.filter((node) => nodes === 'all' || (node === one.leader) === (nodes === 'primary')),
   );

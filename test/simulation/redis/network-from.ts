@@ -5,7 +5,7 @@ import type { Directory } from './directory.ts';
 import { accepted, open } from './open.ts';
 import type { Names } from './paths.ts';
 import type { PastAnswers, Surroundings } from './surroundings.ts';
-import { type Caller, inTime, silence } from './travel.ts';
+import { type Caller, silence, withTimeout } from './travel.ts';
 
 export interface Reachable {
   readonly directory: Directory;
@@ -20,11 +20,13 @@ export const networkFrom = (caller: Caller, { directory, around, names, told }: 
   const { clock } = around;
   const known = { names, around, told };
   const ask = (name: string, kind: Kind): Promise<readonly string[]> =>
-    inTime(clock, 'resolve', () => (directory.silent(caller.from) ? silence() : lookUp({ name, kind }, caller, known)));
+    withTimeout(clock, 'resolve', () =>
+      directory.silent(caller.from) ? silence() : lookUp({ name, kind }, caller, known),
+    );
   return {
     open: (address, target) => open({ address, target }, caller, { directory, around }),
     reach: (host, port) =>
-      inTime(clock, `connect to ${host}:${port}`, async () => {
+      withTimeout(clock, `connect to ${host}:${port}`, async () => {
         return accepted(await directory.find(host, caller.from), { port, caller }, around);
       }),
     cname: (name) => ask(name, 'cname'),

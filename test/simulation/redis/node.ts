@@ -1,7 +1,7 @@
 import type { Cluster } from './cluster.ts';
 import { Dataset } from './dataset.ts';
 import { Link } from './link.ts';
-import type { Ailment } from './model-redis.ts';
+import type { NodeCondition } from './model-redis.ts';
 import { bytesOf, type Change, Stream } from './stream.ts';
 import { randomId, type Surroundings } from './surroundings.ts';
 
@@ -29,7 +29,7 @@ export class Node {
   /** The links of the replicas that are connected to this node. */
   readonly copies = new Set<Link>();
   readonly connections = new Set<Attached>();
-  readonly ailments = new Set<Ailment>();
+  readonly ailments = new Set<NodeCondition>();
   /** The error reply to every command, if one is set. */
   refusal: string | undefined;
   slowMs = 0;
@@ -124,7 +124,7 @@ export class Node {
   }
 
   /** Accepts an ElastiCache test write, which does not leave a key. Returns false if the write would hang. */
-  answersWrite(): boolean {
+  respondsToWrites(): boolean {
     if (!this.awake || this.isPaused) return false;
     if (this.role === 'master') this.write({ kind: 'delete', keys: ['elasticache:health'] });
     return true;

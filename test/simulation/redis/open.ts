@@ -19,7 +19,7 @@ import {
   wrongCertificate,
 } from './refusals.ts';
 import type { Surroundings } from './surroundings.ts';
-import { type Caller, inTime, roundTrip, silence } from './travel.ts';
+import { type Caller, roundTrip, silence, withTimeout } from './travel.ts';
 
 /** Finds the node, connects, and does TLS and AUTH or PING. Behaves like `realNetwork.open`, including the errors. */
 export const open = async (
@@ -46,7 +46,7 @@ const connected = (
   caller: Caller,
   { directory, around }: { directory: Directory; around: Surroundings },
 ): Promise<Node> =>
-  inTime(around.clock, 'connect', async () => {
+  withTimeout(around.clock, 'connect', async () => {
     const node = await found(address.host, caller, { directory, around });
     await accepted(node, { port: address.port, caller }, around);
     await taken(node, { port: address.port, caller }, around);

@@ -1,14 +1,14 @@
 import type { Place } from '../../../sandbox/aws/service.ts';
-import type { Network, Traffic, Way } from '../../../sandbox/network.ts';
+import type { LinkState, Network, Traffic } from '../../../sandbox/network.ts';
 
-export type { Traffic, Way } from '../../../sandbox/network.ts';
+export type { LinkState, Traffic } from '../../../sandbox/network.ts';
 
 /**
  * The network as the model uses it. Each direction is checked separately for each message, so a request may arrive
  * although its answer does not. `cache` is what functions send to caches, `clients` is what applications send.
  */
 export interface Paths {
-  readonly connects: (from: Place, to: Place, traffic: Traffic) => Way;
+  readonly connects: (from: Place, to: Place, traffic: Traffic) => LinkState;
   /** Calls `listener` after every change, so that held messages can continue. The returned function ends this. */
   readonly onChange: (listener: () => void) => () => void;
 }

@@ -95,7 +95,7 @@ export const unrecorded: SendOut = () => unrecordedMessage;
 /** How many replies are kept per query, which is more than a busy world produces in a minute. */
 const KEPT = 60;
 /** How many queries are kept. There is a limit because every canary write has a new key. */
-const QUESTIONS = 200;
+const MAX_QUERIES = 200;
 
 interface Remembered<T> {
   readonly at: number;
@@ -113,7 +113,7 @@ export class PastAnswers<T> {
     this.#answers.set(question, before);
     before.push({ at, answer });
     if (before.length > KEPT) before.shift();
-    if (this.#answers.size <= QUESTIONS) return;
+    if (this.#answers.size <= MAX_QUERIES) return;
     const [oldest] = this.#answers.keys();
     if (oldest !== undefined) this.#answers.delete(oldest);
   }

@@ -1,7 +1,7 @@
 import type { Place } from '../../../sandbox/aws/service.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 import type { Node } from './node.ts';
-import type { Paths, Traffic, Way } from './paths.ts';
+import type { LinkState, Paths, Traffic } from './paths.ts';
 import { timedOut } from './refusals.ts';
 import type { SendOut, Surroundings } from './surroundings.ts';
 
@@ -38,7 +38,7 @@ const firstRetry = { data: 200, connecting: 1000 } as const;
  * that doubles, so packet loss appears as delay.
  */
 export const delayOf = (
-  way: Way,
+  way: LinkState,
   random: () => number,
   phase: keyof typeof firstRetry = 'data',
 ): number | undefined => {
@@ -58,14 +58,14 @@ export const delayOf = (
 export const deadlineMs = 1000;
 
 /** Rejects with a `TimeoutError` once the deadline has passed on the clock. */
-export const inTime = <T>(clock: Clock, what: string, work: () => Promise<T>): Promise<T> =>
+export const withTimeout = <T>(clock: Clock, what: string, work: () => Promise<T>): Promise<T> =>
   new Promise((resolve, reject) => {
     const disarm = clock.after(deadlineMs, () => reject(timedOut(what)));
     work().then(resolve, reject).finally(disarm);
   });
 
 /** The state of the path that the replication stream takes from one node to another. */
-export const replicationWay = (from: Node, to: Node, paths: Paths): Way =>
+export const replicationWay = (from: Node, to: Node, paths: Paths): LinkState =>
   paths.connects(from.cluster.region, to.cluster.region, 'replication');
 
 /** Whether a stream flows between two nodes: both ways must be open, since TCP needs its acknowledgements. */

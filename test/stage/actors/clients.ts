@@ -67,7 +67,7 @@ export const createClients = (
     void every(lookEveryMs, 500 * index, () => source.look());
     void every(writeEveryMs, 500 * index + 100, async () => {
       const target = source.target();
-      if (!target || network.isDark(region)) return;
+      if (!target || network.isUnreachable(region)) return;
       const tag = `write:${datastore}:${region}:${count++}`;
       const result = await client.write(tag, target);
       if (result.outcome === 'acknowledged') {

@@ -19,7 +19,7 @@ export const endingAt = (signal: AbortSignal, session: Session): Session => {
     ...session,
     link,
     connect: (Client, region) => new Client(clientOptions(link, region, 'here')),
-    inTime: (who, call) => whileAlive(() => session.inTime(who, call)),
+    withTimeout: (who, call) => whileAlive(() => session.withTimeout(who, call)),
     world: (...where) => {
       const { clock, ...runtime } = session.world(...where);
       return { ...runtime, transport, clock: { ...clock, sleep: (ms) => whileAlive(() => clock.sleep(ms)) } };

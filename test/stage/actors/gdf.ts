@@ -2,14 +2,14 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommanderError } from '@commander-js/extra-typings';
-import { fitted } from '../../../cli/fit.ts';
-import { withCommandFirst } from '../../../cli/habits.ts';
+import { withCommandFirst } from '../../../cli/arguments.ts';
 import { program } from '../../../cli/program.ts';
 import type { Session } from '../../../cli/session.ts';
 import { terminal } from '../../../cli/terminal.ts';
-import { jsonText, type Line, linesOf, rendered } from '../../../cli/text.ts';
+import { jsonText, type Line, renderLine, splitLines } from '../../../cli/text.ts';
 import { UsageError } from '../../../cli/usage-error.ts';
-import type { Verdict } from '../../../functions/contract/availability.ts';
+import { wrapLine } from '../../../cli/wrap-line.ts';
+import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { Stage } from '../stage.ts';
 import { endingAt, withCtrlC } from './ctrl-c.ts';
@@ -22,14 +22,14 @@ const code = join(
 await Promise.all([...globSync(code), '../../../functions/aws/objects.ts'].map((file) => import(file)));
 
 /** The output of a command, as the user sees it. */
-export interface Ran {
+export interface GdfOutput {
   readonly status: number;
   /** The result: standard output, or the line with which the command was rejected. */
   readonly result: string;
   /** All lines, with those of standard error. */
   readonly text: string;
   /** The pages and verdicts from which those lines were printed. */
-  readonly shown: readonly (Page | Verdict)[];
+  readonly shown: readonly (Page | AvailabilityVerdict)[];
 }
 
 export interface Gdf {
@@ -37,7 +37,7 @@ export interface Gdf {
    * Runs a gdf command line and confirms its prompts. Ada runs it, but Bob approves. Several commands may run
    * concurrently. `signal` is Ctrl-C: the command prints its warning, makes no further calls, and exits with status 130.
    */
-  readonly run: (line: string, options?: { readonly signal?: AbortSignal | undefined }) => Promise<Ran>;
+  readonly run: (line: string, options?: { readonly signal?: AbortSignal | undefined }) => Promise<GdfOutput>;
   /** Ends any commands that are still running, and restores the terminal. */
   readonly close: () => Promise<void>;
 }
@@ -55,8 +55,8 @@ program.hook('preAction', (_, command) => void command.setOptionValue('session',
 export const openGdf = (stage: Stage, columns?: number): Gdf => {
   const textOf = (lines: readonly Line[]): string =>
     lines
-      .flatMap((line) => (columns ? fitted(line, columns) : [line]))
-      .map((line) => rendered(line, false))
+      .flatMap((line) => (columns ? wrapLine(line, columns) : [line]))
+      .map((line) => renderLine(line, false))
       .join('\n');
   const say = (...lines: readonly Line[]): void => void screens.getStore()?.all.push(...lines);
   const print = (...lines: readonly Line[]): void => {
@@ -64,7 +64,7 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
     screens.getStore()?.result.push(...lines);
   };
   const original = { ...terminal };
-  Object.assign(terminal, { say, print, printData: (value: unknown) => print(...linesOf(jsonText(value))) });
+  Object.assign(terminal, { say, print, printData: (value: unknown) => print(...splitLines(jsonText(value))) });
   const closed = Promise.withResolvers<never>();
   // The rejection reaches each command that sleeps. Without such a command, it must not end the process.
   closed.promise.catch(() => {});
@@ -95,7 +95,7 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
   };
 };
 
-const shownIn = (lines: readonly Line[]): Ran['shown'] =>
+const shownIn = (lines: readonly Line[]): GdfOutput['shown'] =>
   lines.flat().flatMap((piece) => (typeof piece === 'object' && 'of' in piece && piece.of ? piece.of : []));
 
 const statusOf = async (line: string): Promise<number> => {
@@ -120,7 +120,7 @@ const statusOf = async (line: string): Promise<number> => {
 };
 
 /** Runs one command, and throws unless it ends with that status and prints those words. */
-export const mustSay = async (
+export const expectGdfOutput = async (
   stage: Stage,
   line: string,
   expected: { status: number; words: RegExp },

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { names } from '../../../functions/contract/names.ts';
-import { type CallSite, isNamed } from '../../../sandbox/faults.ts';
+import { type CallSite, matchesHandlerName } from '../../../sandbox/faults.ts';
 import type { Entry } from '../../../sandbox/history.ts';
 import type { Stage } from '../stage.ts';
 
@@ -58,7 +58,7 @@ export const interruptRestore = (stage: Stage, how: Interruption, onDeath: (arn:
       run = undefined;
       if (hasDied) end();
     }
-    if (!run || kind !== 'function' || !isNamed(name, step)) return;
+    if (!run || kind !== 'function' || !matchesHandlerName(name, step)) return;
     if (detail.phase === 'start' && (hasDied || moment === 'before its effect')) stage.functions.kill(region, step);
     if (detail.phase !== 'end' || detail.functionError === undefined || hasDied) return;
     hasDied = true;

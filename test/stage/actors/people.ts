@@ -1,4 +1,4 @@
-import { namesIn } from '../../../functions/contract/deployment.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { Service } from '../../../sandbox/aws/service.ts';
 import { normaliseName } from '../../../sandbox/aws/services/route53/record-set.ts';
@@ -75,7 +75,8 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
         .flatMap(({ resources }) => resources)
         .find(
           ({ type, ref }) =>
-            type === 'AWS::StepFunctions::StateMachine' && ref.endsWith(`:${namesIn(config).machine(workflow)}`),
+            type === 'AWS::StepFunctions::StateMachine' &&
+            ref.endsWith(`:${deploymentNames(config).machine(workflow)}`),
         );
       const input = {
         stateMachineArn: machine?.ref,
@@ -96,7 +97,7 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     approve,
     decline,
     refuse: decline,
-    turnSwitch: (region, value) => putParameter(region, namesIn(config).switchParameter(datastore), value),
+    turnSwitch: (region, value) => putParameter(region, deploymentNames(config).switchParameter(datastore), value),
     putParameter,
     putSecret: (region, text) => {
       services.secretsmanager.putSecret(region, secretName(datastore), text);

@@ -1,5 +1,5 @@
 import type { Session } from '../../../cli/session.ts';
-import { flagsOf } from '../../../cli/session.ts';
+import { formatSessionFlags } from '../../../cli/session.ts';
 import { clientOptions } from '../../../functions/aws/clients.ts';
 import { sleep } from '../../../sandbox/clock.ts';
 import type { SimulatedWorld } from '../../simulation/world.ts';
@@ -19,11 +19,11 @@ export const sessionIn = ({ config, clock, front }: SimulatedWorld): Session => 
     config,
     link,
     notices: [],
-    flags: flagsOf({ deployment: config.name }),
+    flags: formatSessionFlags({ deployment: config.name }),
     awsFlags: '',
     output: 'text',
     connect: (Client, region) => new Client(clientOptions(link, region, 'here')),
-    inTime: (who, look) =>
+    withTimeout: (who, look) =>
       Promise.race([
         look,
         sleep(clock, timeoutMs).then(() => ({ outcome: 'dark', detail: `${who} did not respond` }) as const),

@@ -70,7 +70,7 @@ export const separationTwin = (hooks: Hooks, reality: Reality): Separation => ({
 });
 
 export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTwin): Functions => {
-  const takesWrites = (region: string) =>
+  const acceptsWrites = (region: string) =>
     [reality.primary, reality.separated].includes(region) && reality.promotion !== 'refuses-writes';
   const named = (name: string, type: string) =>
     records.sets.filter((set) => set.name === name && set.type === type).flatMap(({ values }) => values);
@@ -106,9 +106,9 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
                   role: [reality.primary, reality.separated].includes(here) ? 'master' : 'slave',
                   heartbeat,
                   offset: { stream: 'a', position },
-                  ...(local.canary && { wrote: takesWrites(here) }),
-                  ...(local.beat && { beat: takesWrites(here) }),
-                  ...(local.canary && !takesWrites(here) && { refusal: 'READONLY' }),
+                  ...(local.canary && { wrote: acceptsWrites(here) }),
+                  ...(local.beat && { beat: acceptsWrites(here) }),
+                  ...(local.canary && !acceptsWrites(here) && { refusal: 'READONLY' }),
                 }),
               ],
             },
@@ -118,8 +118,8 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
               ? { reach: 'unreachable' as const, wrote: false, detail: 'connect ETIMEDOUT' }
               : {
                   reach: 'alive' as const,
-                  wrote: takesWrites(region),
-                  ...(!takesWrites(region) && { refusal: 'READONLY' }),
+                  wrote: acceptsWrites(region),
+                  ...(!acceptsWrites(region) && { refusal: 'READONLY' }),
                 },
           }),
           ...(control && { control: { reach: 'alive' as const } }),
@@ -140,12 +140,12 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
         ),
       ),
     concurrency: () => hooks.around('functions.concurrency', () => 1000),
-    obstaclesIn: (region) => hooks.around(`functions.obstaclesIn ${region}`, () => []),
+    listFailoverBlockers: (region) => hooks.around(`functions.obstaclesIn ${region}`, () => []),
     pauseIn: (region) => hooks.around(`functions.pauseIn ${region}`, () => undefined),
-    inabilityIn: (region) => hooks.around(`functions.inabilityIn ${region}`, () => undefined),
-    isAnnouncingIn: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
-    isDatingIn: (region) => hooks.around(`functions.isDatingIn ${region}`, () => true),
-    deploymentIn: (region) => hooks.around(`functions.deploymentIn ${region}`, () => 'one/one'),
+    getIneligibilityReason: (region) => hooks.around(`functions.inabilityIn ${region}`, () => undefined),
+    announcesPrimaryIn: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
+    usesClockEpochsIn: (region) => hooks.around(`functions.isDatingIn ${region}`, () => true),
+    getDeploymentId: (region) => hooks.around(`functions.deploymentIn ${region}`, () => 'one/one'),
     nudge: (region) => hooks.around(`functions.nudge ${region}`, () => void hooks.changes.push(`nudge ${region}`)),
   };
 };

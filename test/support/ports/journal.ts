@@ -53,12 +53,12 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
       change('setYielding', datastore, (before) =>
         before.claim?.owner === owner ? { ...before, claim: { ...before.claim, yielding } } : undefined,
       ),
-    noteMoot: (datastore, owner, mootAt) =>
-      change('noteMoot', datastore, (before) =>
+    recordObsoleteRequest: (datastore, owner, mootAt) =>
+      change('recordObsoleteRequest', datastore, (before) =>
         before.claim?.owner === owner ? { ...before, claim: { ...before.claim, mootAt } } : undefined,
       ),
-    notePause: async (datastore, gameDayPause) => {
-      await change('notePause', datastore, (before) => ({ ...before, gameDayPause }));
+    recordPause: async (datastore, gameDayPause) => {
+      await change('recordPause', datastore, (before) => ({ ...before, gameDayPause }));
     },
     release: (datastore, owner) =>
       change('release', datastore, ({ claim, ...before }) => (!claim || claim.owner === owner ? before : undefined)),
@@ -93,14 +93,14 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
           ? { ...before, approval: { ...before.approval, expiresAt: at } }
           : undefined,
       ),
-    noteDecline: (datastore, owner, declinedAt) =>
-      change('noteDecline', datastore, (before) =>
+    recordDecline: (datastore, owner, declinedAt) =>
+      change('recordDecline', datastore, (before) =>
         before.approval?.owner === owner && !before.approval.usedAt
           ? { ...before, approval: { ...before.approval, declinedAt } }
           : undefined,
       ),
-    noteSeparation: (datastore, epoch, { calledAt, approval }) =>
-      change('noteSeparation', datastore, (before) => {
+    recordSeparation: (datastore, epoch, { calledAt, approval }) =>
+      change('recordSeparation', datastore, (before) => {
         const { claim, intent, approval: open } = before;
         const isOurs = intent?.owner === approval.owner && claim?.owner === approval.owner;
         if (!isOurs || compareEpochs(intent.epoch, epoch) !== 0 || intent.separateCalledAt) return undefined;
@@ -112,8 +112,8 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
           approval: { ...open, usedAt: calledAt },
         };
       }),
-    noteProgress: (datastore, epoch, progress) =>
-      change('noteProgress', datastore, (before) =>
+    recordProgress: (datastore, epoch, progress) =>
+      change('recordProgress', datastore, (before) =>
         before.intent && compareEpochs(before.intent.epoch, epoch) === 0
           ? { ...before, intent: { ...before.intent, ...progress } satisfies Intent }
           : undefined,

@@ -1,4 +1,4 @@
-import { namesIn, unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import { deploymentNames, unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { RecordConflict } from '../../../functions/contract/errors.ts';
 import type { Parameter, Parameters, RecordSet, Records } from '../../../functions/ports.ts';
 import type { Hooks } from './hooks.ts';
@@ -22,7 +22,7 @@ export const parametersTwin = (hooks: Hooks, facts: { here: string; dark: Readon
   const set = (region: string, name: string, value: string) =>
     void versions.set(key(region, name), [...all(region, name), value]);
 
-  const { switchParameter, acknowledgedParameter } = namesIn(unnamedDeployment);
+  const { switchParameter, acknowledgedParameter } = deploymentNames(unnamedDeployment);
   const twin: ParametersTwin = {
     set,
     remove: (region, name) => void versions.delete(key(region, name)),

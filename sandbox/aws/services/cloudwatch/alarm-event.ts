@@ -17,13 +17,13 @@ export interface Transition {
   readonly previous: AlarmState;
 }
 
-const dimensionsOf = (dimensions: readonly Dimension[] = []): Record<string, string> =>
+const toDimensionMap = (dimensions: readonly Dimension[] = []): Record<string, string> =>
   Object.fromEntries(dimensions.map(({ Name = '', Value = '' }) => [Name, Value]));
 
 /** A single-metric alarm appears as one query. AWS assigns it a random id. */
-const metricsOf = ({ settings, plan }: MetricAlarm): CloudWatchAlarmMetricDataQuery[] => {
+const toMetricQueries = ({ settings, plan }: MetricAlarm): CloudWatchAlarmMetricDataQuery[] => {
   const { metric, name: stat, periodMs } = plan.watched;
-  const dimensions = dimensionsOf(metric.dimensions);
+  const dimensions = toDimensionMap(metric.dimensions);
   return [
     {
       id: 'm1',
@@ -38,15 +38,17 @@ const metricsOf = ({ settings, plan }: MetricAlarm): CloudWatchAlarmMetricDataQu
   ];
 };
 
-const configurationOf = (alarm: Alarm): CloudWatchAlarmConfiguration | CloudWatchAlarmCompositeConfiguration => {
+const toConfiguration = (alarm: Alarm): CloudWatchAlarmConfiguration | CloudWatchAlarmCompositeConfiguration => {
   const description = alarm.settings.AlarmDescription;
   return {
     ...(description && { description }),
-    ...(alarm.kind === 'composite' ? { alarmRule: alarm.settings.AlarmRule ?? '' } : { metrics: metricsOf(alarm) }),
+    ...(alarm.kind === 'composite'
+      ? { alarmRule: alarm.settings.AlarmRule ?? '' }
+      : { metrics: toMetricQueries(alarm) }),
   };
 };
 
-const stateOf = ({ value, reason, reasonData, updatedAt }: AlarmState): CloudWatchAlarmState => ({
+const toEventState = ({ value, reason, reasonData, updatedAt }: AlarmState): CloudWatchAlarmState => ({
   value,
   reason,
   ...(reasonData !== undefined && { reasonData }),
@@ -55,9 +57,9 @@ const stateOf = ({ value, reason, reasonData, updatedAt }: AlarmState): CloudWat
 
 const alarmData = ({ alarm, previous }: Transition): CloudWatchAlarmData => ({
   alarmName: alarm.name,
-  state: stateOf(alarm.state),
-  previousState: stateOf(previous),
-  configuration: configurationOf(alarm),
+  state: toEventState(alarm.state),
+  previousState: toEventState(previous),
+  configuration: toConfiguration(alarm),
 });
 
 /** Builds the event for a direct Lambda alarm action ("Invoke a Lambda function from an alarm"). */
@@ -73,13 +75,13 @@ export const lambdaEvent = (transition: Transition): CloudWatchAlarmEvent => ({
 /** `2026-11-23T07:53:12.345+0000`, as CloudWatch writes times in events, messages and reason data. */
 export const eventTime = (ms: number): string => new Date(ms).toISOString().replace('Z', '+0000');
 
-const two = (value: number): string => String(value).padStart(2, '0');
+const padTwoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /** `23/11/26 07:52:00`, as datapoints appear in a StateReason. */
 export const reasonTime = (ms: number): string => {
   const date = new Date(ms);
-  const day = [date.getUTCDate(), date.getUTCMonth() + 1, date.getUTCFullYear() % 100].map(two).join('/');
-  return `${day} ${[date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(two).join(':')}`;
+  const day = [date.getUTCDate(), date.getUTCMonth() + 1, date.getUTCFullYear() % 100].map(padTwoDigits).join('/');
+  return `${day} ${[date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(padTwoDigits).join(':')}`;
 };
 
 const weekdays = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
@@ -91,11 +93,11 @@ const months = [
 /** `Friday 04 August, 2023 12:54:46 UTC`, as in a composite alarm's reason. */
 export const longTime = (ms: number): string => {
   const date = new Date(ms);
-  const day = `${weekdays[date.getUTCDay()]} ${two(date.getUTCDate())} ${months[date.getUTCMonth()]}`;
+  const day = `${weekdays[date.getUTCDay()]} ${padTwoDigits(date.getUTCDate())} ${months[date.getUTCMonth()]}`;
   return `${day}, ${date.getUTCFullYear()} ${date.toISOString().slice(11, 19)} UTC`;
 };
 
 /** Formats a number as CloudWatch does: whole numbers keep their `.0`. */
 export const decimal = (value: number): string => (Number.isInteger(value) ? value.toFixed(1) : String(value));
 
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export const pluraliseCount = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

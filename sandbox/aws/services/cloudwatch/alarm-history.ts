@@ -18,13 +18,13 @@ export const describeAlarmHistory = (
     .filter((entry) => entry.kind === 'alarm' && entry.region === region)
     .filter(({ name }) => AlarmName === undefined || name === AlarmName)
     .filter(({ at }) => at >= (StartDate?.getTime() ?? 0) && at <= (EndDate?.getTime() ?? Number.POSITIVE_INFINITY))
-    .map(itemOf)
+    .map(toHistoryItem)
     .filter(({ AlarmType }) => AlarmType !== undefined && AlarmTypes.includes(AlarmType));
   if (request.ScanBy !== 'TimestampAscending') items.reverse();
   return { AlarmHistoryItems: HistoryItemType === 'StateUpdate' ? items : [] };
 };
 
-const itemOf = ({ at, name, detail = {} }: Entry): AlarmHistoryItem => ({
+const toHistoryItem = ({ at, name, detail = {} }: Entry): AlarmHistoryItem => ({
   AlarmName: name,
   AlarmType: detail.type === 'composite' ? 'CompositeAlarm' : 'MetricAlarm',
   Timestamp: new Date(at),

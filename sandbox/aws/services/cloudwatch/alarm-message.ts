@@ -12,7 +12,7 @@ export const alarmSubject = ({ alarm, region }: Transition): string => {
   return start + (alarm.name.length > room ? `${alarm.name.slice(0, room - 3)}...` : alarm.name) + end;
 };
 
-const watchedOf = ({ settings: { MetricName, Namespace, Statistic, Unit, Dimensions = [] } }: MetricAlarm) => ({
+const metricFields = ({ settings: { MetricName, Namespace, Statistic, Unit, Dimensions = [] } }: MetricAlarm) => ({
   MetricName,
   Namespace,
   StatisticType: 'Statistic',
@@ -21,10 +21,10 @@ const watchedOf = ({ settings: { MetricName, Namespace, Statistic, Unit, Dimensi
   Dimensions: Dimensions.map(({ Name, Value }) => ({ value: Value, name: Name })),
 });
 
-const triggerOf = (alarm: MetricAlarm) => {
+const buildTrigger = (alarm: MetricAlarm) => {
   const { settings, plan } = alarm;
   return {
-    ...watchedOf(alarm),
+    ...metricFields(alarm),
     Period: plan.periodMs / 1000,
     EvaluationPeriods: plan.n,
     ...(settings.DatapointsToAlarm !== undefined && { DatapointsToAlarm: settings.DatapointsToAlarm }),
@@ -41,7 +41,7 @@ const triggeringChildren = ({ state }: CompositeAlarm) =>
     State: { Value: value, Timestamp: eventTime(at) },
   }));
 
-const common = ({ alarm, previous, account, region }: Transition) => ({
+const commonFields = ({ alarm, previous, account, region }: Transition) => ({
   AlarmName: alarm.name,
   AlarmDescription: alarm.settings.AlarmDescription ?? null,
   AWSAccountId: account,
@@ -56,16 +56,16 @@ const common = ({ alarm, previous, account, region }: Transition) => ({
   InsufficientDataActions: alarm.settings.InsufficientDataActions ?? [],
 });
 
-const special = (alarm: Alarm) =>
+const typeSpecificFields = (alarm: Alarm) =>
   alarm.kind === 'composite'
     ? { AlarmRule: alarm.settings.AlarmRule, TriggeringChildren: triggeringChildren(alarm) }
-    : { AlarmConfigurationUpdatedTimestamp: eventTime(alarm.configuredAt), Trigger: triggerOf(alarm) };
+    : { AlarmConfigurationUpdatedTimestamp: eventTime(alarm.configuredAt), Trigger: buildTrigger(alarm) };
 
 /**
  * Builds the JSON message for SNS, following the schemas in "Notifying users on alarm changes" (CloudWatch user guide).
  */
 export const alarmMessage = (transition: Transition): string =>
-  JSON.stringify({ ...common(transition), ...special(transition.alarm) });
+  JSON.stringify({ ...commonFields(transition), ...typeSpecificFields(transition.alarm) });
 
 /** Region display names, as used in alarm messages (AWS regional endpoints page). */
 const names: Readonly<Record<string, string>> = {

@@ -17,37 +17,37 @@ interface AtLeast {
   readonly alarms: readonly string[];
 }
 
-const childrenOf = (rule: AlarmRule): readonly string[] => {
+const collectChildren = (rule: AlarmRule): readonly string[] => {
   switch (rule.kind) {
     case 'constant':
       return [];
     case 'state':
       return [rule.alarm];
     case 'not':
-      return childrenOf(rule.rule);
+      return collectChildren(rule.rule);
     case 'at-least':
       return rule.alarms;
     default:
-      return rule.rules.flatMap(childrenOf);
+      return rule.rules.flatMap(collectChildren);
   }
 };
 
 /** Lists the distinct alarms that the rule refers to, exactly as written. */
-export const alarmsOf = (rule: AlarmRule): string[] => [...new Set(childrenOf(rule))];
+export const listRuleAlarms = (rule: AlarmRule): string[] => [...new Set(collectChildren(rule))];
 
 /** Evaluates the rule, given the state of each alarm that it refers to. */
-export const holds = (rule: AlarmRule, stateOf: (alarm: string) => StateValue | undefined): boolean => {
+export const evaluateAlarmRule = (rule: AlarmRule, stateOf: (alarm: string) => StateValue | undefined): boolean => {
   switch (rule.kind) {
     case 'constant':
       return rule.value;
     case 'state':
       return stateOf(rule.alarm) === rule.state;
     case 'not':
-      return !holds(rule.rule, stateOf);
+      return !evaluateAlarmRule(rule.rule, stateOf);
     case 'and':
-      return rule.rules.every((part) => holds(part, stateOf));
+      return rule.rules.every((part) => evaluateAlarmRule(part, stateOf));
     case 'or':
-      return rule.rules.some((part) => holds(part, stateOf));
+      return rule.rules.some((part) => evaluateAlarmRule(part, stateOf));
     case 'at-least': {
       const matching = rule.alarms.filter((alarm) => (stateOf(alarm) === rule.state) !== rule.negated).length;
       return rule.percent ? matching * 100 >= rule.count * rule.alarms.length : matching >= rule.count;
@@ -67,7 +67,7 @@ interface Token {
 
 type Tokens = Token[];
 
-const tokensOf = (text: string): Tokens => {
+const tokenise = (text: string): Tokens => {
   const found: Token[] = [];
   TOKEN.lastIndex = 0;
   const end = text.trimEnd().length;
@@ -89,7 +89,7 @@ const expect = (tokens: Tokens, sign: string): void => {
   if (!skip(tokens, sign)) throw new SyntaxError(`expected "${sign}" before "${tokens[0]?.text ?? 'the end'}"`);
 };
 
-const nameOf = (tokens: Tokens): string => {
+const parseAlarmName = (tokens: Tokens): string => {
   const token = tokens.shift();
   if (!token?.text || (!token.quoted && /^[(),%]$/.test(token.text)))
     throw new SyntaxError('expected an alarm name or ARN');
@@ -103,7 +103,7 @@ const stateOf = (tokens: Tokens): StateValue => {
   return word;
 };
 
-const joined =
+const chainParser =
   (kind: 'and' | 'or', operand: (tokens: Tokens) => AlarmRule) =>
   (tokens: Tokens): AlarmRule => {
     const first = operand(tokens);
@@ -113,7 +113,7 @@ const joined =
   };
 
 /** `AT_LEAST(2, ALARM, (a, b, c))`; the threshold may be a percentage, the state may be negated with NOT. */
-const atLeast = (tokens: Tokens): AtLeast => {
+const parseAtLeast = (tokens: Tokens): AtLeast => {
   expect(tokens, '(');
   const count = Number(tokens.shift()?.text);
   const percent = skip(tokens, '%');
@@ -122,43 +122,44 @@ const atLeast = (tokens: Tokens): AtLeast => {
   const state = stateOf(tokens);
   expect(tokens, ',');
   expect(tokens, '(');
-  const alarms = [nameOf(tokens)];
-  while (skip(tokens, ',')) alarms.push(nameOf(tokens));
+  const alarms = [parseAlarmName(tokens)];
+  while (skip(tokens, ',')) alarms.push(parseAlarmName(tokens));
   expect(tokens, ')');
   expect(tokens, ')');
-  const most = percent ? 100 : alarms.length;
-  if (!Number.isInteger(count) || count < 1 || count > most)
-    throw new SyntaxError(`the AT_LEAST threshold must be between 1 and ${most}`);
+  const max = percent ? 100 : alarms.length;
+  if (!Number.isInteger(count) || count < 1 || count > max)
+    throw new SyntaxError(`the AT_LEAST threshold must be between 1 and ${max}`);
   return { kind: 'at-least', count, percent, negated, state, alarms };
 };
 
-const unary = (tokens: Tokens): AlarmRule => {
-  if (skip(tokens, 'NOT')) return { kind: 'not', rule: unary(tokens) };
+const parseUnary = (tokens: Tokens): AlarmRule => {
+  if (skip(tokens, 'NOT')) return { kind: 'not', rule: parseUnary(tokens) };
   if (skip(tokens, 'TRUE')) return { kind: 'constant', value: true };
   if (skip(tokens, 'FALSE')) return { kind: 'constant', value: false };
-  if (skip(tokens, 'AT_LEAST')) return atLeast(tokens);
+  if (skip(tokens, 'AT_LEAST')) return parseAtLeast(tokens);
   if (skip(tokens, '(')) {
-    const inner = expression(tokens);
+    const inner = parseExpression(tokens);
     expect(tokens, ')');
     return inner;
   }
   const state = stateOf(tokens);
   expect(tokens, '(');
-  const alarm = nameOf(tokens);
+  const alarm = parseAlarmName(tokens);
   expect(tokens, ')');
   return { kind: 'state', state, alarm };
 };
 
-const expression: (tokens: Tokens) => AlarmRule = joined('or', joined('and', unary));
+const parseExpression: (tokens: Tokens) => AlarmRule = chainParser('or', chainParser('and', parseUnary));
 
 /**
  * Parses an AlarmRule (PutCompositeAlarm, with AT_LEAST as CDK writes it). NOT binds tighter than AND, and AND binds
  * tighter than OR. Throws a descriptive SyntaxError.
  */
 export const parseAlarmRule = (text: string): AlarmRule => {
-  const tokens = tokensOf(text);
-  const rule = expression(tokens);
+  const tokens = tokenise(text);
+  const rule = parseExpression(tokens);
   if (tokens[0]) throw new SyntaxError(`unexpected "${tokens[0].text}"`);
-  if (alarmsOf(rule).length > MAX_CHILDREN) throw new SyntaxError(`it refers to more than ${MAX_CHILDREN} alarms`);
+  if (listRuleAlarms(rule).length > MAX_CHILDREN)
+    throw new SyntaxError(`it refers to more than ${MAX_CHILDREN} alarms`);
   return rule;
 };

@@ -16,7 +16,7 @@ export interface AlarmState {
   readonly transitionedAt: number;
 }
 
-interface Named {
+interface BaseAlarm {
   readonly name: string;
   readonly arn: string;
   configuredAt: number;
@@ -36,7 +36,7 @@ export interface MetricAlarmPlan {
   readonly treatMissingData: TreatMissingData;
 }
 
-export interface MetricAlarm extends Named {
+export interface MetricAlarm extends BaseAlarm {
   readonly kind: 'metric';
   settings: PutMetricAlarmCommandInput;
   plan: MetricAlarmPlan;
@@ -44,7 +44,7 @@ export interface MetricAlarm extends Named {
   warmsUpUntil: number | undefined;
 }
 
-export interface CompositeAlarm extends Named {
+export interface CompositeAlarm extends BaseAlarm {
   readonly kind: 'composite';
   settings: PutCompositeAlarmCommandInput;
   rule: AlarmRule;
@@ -105,25 +105,26 @@ export const isComparison = (name: string | undefined): name is ComparisonOperat
 
 const ACTION = /^arn:aws[\w-]*:[\w-]+:[\w-]*:(\d{12})?:.+$/;
 
-interface Common {
+interface CommonAlarmInput {
   readonly AlarmName?: string | undefined;
   readonly OKActions?: readonly string[] | undefined;
   readonly AlarmActions?: readonly string[] | undefined;
   readonly InsufficientDataActions?: readonly string[] | undefined;
 }
 
-const constraint = (value: unknown, { at, rule }: { at: string; rule: string }): never => {
+const throwConstraintError = (value: unknown, { at, rule }: { at: string; rule: string }): never => {
   throw validationError(
     `1 validation error detected: Value '${value}' at '${at}' failed to satisfy constraint: ${rule}`,
   );
 };
 
 /** Validates the request members that both alarm types share. Returns the alarm name. */
-export const checkAlarm = ({ AlarmName, ...actions }: Common): string => {
-  if (!AlarmName) return constraint(AlarmName ?? 'null', { at: 'alarmName', rule: 'Member must not be null' });
+export const checkAlarm = ({ AlarmName, ...actions }: CommonAlarmInput): string => {
+  if (!AlarmName)
+    return throwConstraintError(AlarmName ?? 'null', { at: 'alarmName', rule: 'Member must not be null' });
   for (const list of [actions.OKActions, actions.AlarmActions, actions.InsufficientDataActions]) {
-    const wrong = list?.find((arn) => !ACTION.test(arn));
-    if (wrong !== undefined) throw validationError(`Invalid arn syntax: ${wrong}`);
+    const invalidArn = list?.find((arn) => !ACTION.test(arn));
+    if (invalidArn !== undefined) throw validationError(`Invalid arn syntax: ${invalidArn}`);
   }
   return AlarmName;
 };
@@ -134,5 +135,5 @@ export const checkEnum = (
   { at, allowed }: { at: string; allowed: readonly string[] },
 ): void => {
   if (value === undefined || allowed.includes(value)) return;
-  constraint(value, { at, rule: `Member must satisfy enum value set: [${allowed.join(', ')}]` });
+  throwConstraintError(value, { at, rule: `Member must satisfy enum value set: [${allowed.join(', ')}]` });
 };

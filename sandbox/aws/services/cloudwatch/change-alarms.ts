@@ -6,14 +6,14 @@ import type {
 } from '@aws-sdk/client-cloudwatch';
 import { AwsError } from '../../service.ts';
 import { type Alarm, type CompositeAlarm, checkAlarm, checkEnum, initialState, type RegionState } from './alarm.ts';
-import { type AlarmRule, alarmsOf, parseAlarmRule } from './alarm-rule.ts';
+import { type AlarmRule, listRuleAlarms, parseAlarmRule } from './alarm-rule.ts';
 import type { StateValue } from './evaluation.ts';
-import { planOf } from './metric-alarm-plan.ts';
+import { buildMetricAlarmPlan } from './metric-alarm-plan.ts';
 import { resourceNotFound, validationError } from './ports.ts';
-import { namedAlarm, parentsOf, type Transitions } from './transitions.ts';
+import { findAlarmByReference, listParentAlarms, type Transitions } from './transitions.ts';
 
 const states: readonly StateValue[] = ['INSUFFICIENT_DATA', 'ALARM', 'OK'];
-const isState = (value: string | undefined): value is StateValue => states.some((known) => known === value);
+const isState = (value: string | undefined): value is StateValue => states.some((state) => state === value);
 
 const isJson = (text: string): boolean => {
   try {
@@ -47,35 +47,35 @@ export const setAlarmState = (
 
 /** Deletes the specified alarms that exist. Rejects the request if a composite alarm depends on any of them. */
 export const deleteAlarms = ({ AlarmNames = [] }: DeleteAlarmsCommandInput, home: RegionState): string[] => {
-  const doomed = AlarmNames.flatMap((name) => home.alarms.get(name) ?? []);
+  const toDelete = AlarmNames.flatMap((name) => home.alarms.get(name) ?? []);
   if (AlarmNames.length > 100) throw validationError('At most 100 alarms can be deleted at once.');
-  if (doomed.filter(({ kind }) => kind === 'composite').length > 1)
+  if (toDelete.filter(({ kind }) => kind === 'composite').length > 1)
     throw validationError('At most one composite alarm can be deleted at once.');
-  for (const alarm of doomed)
-    if (parentsOf(home, alarm).length > 0)
+  for (const alarm of toDelete)
+    if (listParentAlarms(home, alarm).length > 0)
       throw validationError(`Cannot delete ${alarm.name} as there are composite alarm(s) depending on it.`);
-  for (const { name } of doomed) home.alarms.delete(name);
-  return doomed.map(({ name }) => name);
+  for (const { name } of toDelete) home.alarms.delete(name);
+  return toDelete.map(({ name }) => name);
 };
 
 /** EnableAlarmActions and DisableAlarmActions. Names that do not exist are ignored. */
-export const switchActions = (names: readonly string[], { home, on }: { home: RegionState; on: boolean }): void => {
+export const setActionsEnabled = (names: readonly string[], { home, on }: { home: RegionState; on: boolean }): void => {
   for (const name of names) {
     const alarm = home.alarms.get(name);
     if (alarm) alarm.actionsEnabled = on;
   }
 };
 
-interface Home {
+interface AlarmContext {
   readonly home: RegionState;
   readonly account: string;
   readonly now: number;
 }
 
-const arnOf = (name: string, { home, account }: Home): string =>
+const buildAlarmArn = (name: string, { home, account }: AlarmContext): string =>
   `arn:aws:cloudwatch:${home.region}:${account}:alarm:${name}`;
 
-const existing = <Kind extends Alarm['kind']>(name: string, { kind, home }: { kind: Kind; home: RegionState }) => {
+const findExisting = <Kind extends Alarm['kind']>(name: string, { kind, home }: { kind: Kind; home: RegionState }) => {
   const alarm = home.alarms.get(name);
   if (alarm && alarm.kind !== kind)
     throw validationError(`Cannot put a ${kind} alarm named ${name}: a ${alarm.kind} alarm of that name exists.`);
@@ -83,16 +83,16 @@ const existing = <Kind extends Alarm['kind']>(name: string, { kind, home }: { ki
 };
 
 /** Creates or replaces a metric alarm. "When you update an existing alarm, its state is left unchanged." */
-export const putMetricAlarm = (input: PutMetricAlarmCommandInput, place: Home): void => {
+export const putMetricAlarm = (input: PutMetricAlarmCommandInput, context: AlarmContext): void => {
   const name = checkAlarm(input);
-  const { home, now } = place;
-  const plan = planOf(input);
-  const before = existing(name, { kind: 'metric', home });
+  const { home, now } = context;
+  const plan = buildMetricAlarmPlan(input);
+  const before = findExisting(name, { kind: 'metric', home });
   const warmUpMinutes = input.WarmUpConfiguration?.WarmUpPeriodDurationInMinutes;
   home.alarms.set(name, {
     kind: 'metric',
     name,
-    arn: arnOf(name, place),
+    arn: buildAlarmArn(name, context),
     settings: input,
     plan,
     configuredAt: now,
@@ -102,9 +102,9 @@ export const putMetricAlarm = (input: PutMetricAlarmCommandInput, place: Home): 
   });
 };
 
-const ruleOf = (input: PutCompositeAlarmCommandInput, home: RegionState): AlarmRule => {
-  const rule = parsed(input.AlarmRule ?? '');
-  const unknown = alarmsOf(rule).filter((alarm) => !namedAlarm(home, alarm));
+const validateRule = (input: PutCompositeAlarmCommandInput, home: RegionState): AlarmRule => {
+  const rule = parseRule(input.AlarmRule ?? '');
+  const unknown = listRuleAlarms(rule).filter((alarm) => !findAlarmByReference(home, alarm));
   if (unknown.length > 0)
     throw validationError(
       `Could not save the composite alarm as alarms [${unknown.join(', ')}] in the alarm rule do not exist`,
@@ -112,7 +112,7 @@ const ruleOf = (input: PutCompositeAlarmCommandInput, home: RegionState): AlarmR
   return rule;
 };
 
-const parsed = (text: string): AlarmRule => {
+const parseRule = (text: string): AlarmRule => {
   try {
     return parseAlarmRule(text);
   } catch (error) {
@@ -124,7 +124,7 @@ const parsed = (text: string): AlarmRule => {
 const checkSuppressor = (input: PutCompositeAlarmCommandInput, home: RegionState): void => {
   const { ActionsSuppressor: name, ActionsSuppressorWaitPeriod, ActionsSuppressorExtensionPeriod } = input;
   if (name === undefined) return;
-  if (!namedAlarm(home, name)) throw validationError(`The suppressor alarm ${name} does not exist.`);
+  if (!findAlarmByReference(home, name)) throw validationError(`The suppressor alarm ${name} does not exist.`);
   if (ActionsSuppressorWaitPeriod === undefined || ActionsSuppressorExtensionPeriod === undefined)
     throw validationError('ActionsSuppressor needs ActionsSuppressorWaitPeriod and ActionsSuppressorExtensionPeriod.');
 };
@@ -132,17 +132,17 @@ const checkSuppressor = (input: PutCompositeAlarmCommandInput, home: RegionState
 /** Creates or replaces a composite alarm. The caller evaluates it immediately. */
 export const putCompositeAlarm = (
   input: PutCompositeAlarmCommandInput,
-  place: Home,
+  context: AlarmContext,
 ): { composite: CompositeAlarm; change: 'created' | 'updated' } => {
   const name = checkAlarm(input);
-  const { home, now } = place;
+  const { home, now } = context;
   checkSuppressor(input, home);
-  const rule = ruleOf(input, home);
-  const before = existing(name, { kind: 'composite', home });
+  const rule = validateRule(input, home);
+  const before = findExisting(name, { kind: 'composite', home });
   const composite: CompositeAlarm = {
     kind: 'composite',
     name,
-    arn: arnOf(name, place),
+    arn: buildAlarmArn(name, context),
     settings: input,
     rule,
     configuredAt: now,

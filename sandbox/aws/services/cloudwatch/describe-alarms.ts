@@ -6,11 +6,11 @@ import type {
 } from '@aws-sdk/client-cloudwatch';
 import { AwsError } from '../../service.ts';
 import { type Alarm, actionsFor, type CompositeAlarm, checkEnum, type MetricAlarm, type RegionState } from './alarm.ts';
-import { alarmsOf } from './alarm-rule.ts';
+import { listRuleAlarms } from './alarm-rule.ts';
 import { validationError } from './ports.ts';
-import { namedAlarm, parentsOf } from './transitions.ts';
+import { findAlarmByReference, listParentAlarms } from './transitions.ts';
 
-const common = ({ name, arn, configuredAt, actionsEnabled, state, settings }: Alarm) => ({
+const commonFields = ({ name, arn, configuredAt, actionsEnabled, state, settings }: Alarm) => ({
   AlarmName: name,
   AlarmArn: arn,
   ...(settings.AlarmDescription !== undefined && { AlarmDescription: settings.AlarmDescription }),
@@ -28,29 +28,29 @@ const common = ({ name, arn, configuredAt, actionsEnabled, state, settings }: Al
 
 const metricAlarm = (alarm: MetricAlarm): MetricAlarmOutput => {
   const { Tags: _, ...settings } = alarm.settings;
-  return { ...settings, ...common(alarm), Dimensions: settings.Dimensions ?? [] };
+  return { ...settings, ...commonFields(alarm), Dimensions: settings.Dimensions ?? [] };
 };
 
 const compositeAlarm = (alarm: CompositeAlarm): CompositeAlarmOutput => ({
-  ...common(alarm),
+  ...commonFields(alarm),
   AlarmRule: alarm.settings.AlarmRule,
 });
 
-const related = (home: RegionState, input: DescribeAlarmsCommandInput): readonly Alarm[] => {
-  const { ChildrenOfAlarmName: above, ParentsOfAlarmName: below } = input;
-  if (above !== undefined) {
-    const composite = home.alarms.get(above);
+const findRelatedAlarms = (home: RegionState, input: DescribeAlarmsCommandInput): readonly Alarm[] => {
+  const { ChildrenOfAlarmName: parentName, ParentsOfAlarmName: childName } = input;
+  if (parentName !== undefined) {
+    const composite = home.alarms.get(parentName);
     if (composite?.kind !== 'composite') return [];
-    return alarmsOf(composite.rule).flatMap((name) => namedAlarm(home, name) ?? []);
+    return listRuleAlarms(composite.rule).flatMap((name) => findAlarmByReference(home, name) ?? []);
   }
-  if (below !== undefined) {
-    const child = home.alarms.get(below);
-    return child ? parentsOf(home, child) : [];
+  if (childName !== undefined) {
+    const child = home.alarms.get(childName);
+    return child ? listParentAlarms(home, child) : [];
   }
   return [...home.alarms.values()];
 };
 
-const filterOf = (input: DescribeAlarmsCommandInput) => {
+const buildFilter = (input: DescribeAlarmsCommandInput) => {
   const { AlarmNames, AlarmNamePrefix, StateValue, ActionPrefix } = input;
   const isFiltered = input.ChildrenOfAlarmName !== undefined || input.ParentsOfAlarmName !== undefined;
   if (AlarmNames && AlarmNamePrefix !== undefined)
@@ -75,22 +75,22 @@ const filterOf = (input: DescribeAlarmsCommandInput) => {
  */
 export const describeAlarms = (
   input: DescribeAlarmsCommandInput,
-  { home, seesComposites }: { readonly home: RegionState; readonly seesComposites: boolean },
+  { home, canReadComposites }: { readonly home: RegionState; readonly canReadComposites: boolean },
 ): DescribeAlarmsOutput => {
   const { AlarmTypes = [], MaxRecords = 50, NextToken } = input;
   for (const type of AlarmTypes)
     checkEnum(type, { at: 'alarmTypes', allowed: ['CompositeAlarm', 'LogAlarm', 'MetricAlarm'] });
   if (MaxRecords < 1 || MaxRecords > 100) throw validationError('MaxRecords must be between 1 and 100.');
 
-  const wanted = (alarm: Alarm): boolean =>
+  const isRequestedType = (alarm: Alarm): boolean =>
     alarm.kind === 'composite'
-      ? AlarmTypes.includes('CompositeAlarm') && seesComposites
+      ? AlarmTypes.includes('CompositeAlarm') && canReadComposites
       : AlarmTypes.length === 0 || AlarmTypes.includes('MetricAlarm');
-  const found = related(home, input)
-    .filter(filterOf(input))
-    .filter(wanted)
+  const found = findRelatedAlarms(home, input)
+    .filter(buildFilter(input))
+    .filter(isRequestedType)
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const { page, nextToken } = paged(found, { token: NextToken, size: MaxRecords });
+  const { page, nextToken } = paginateMetricsApi(found, { token: NextToken, size: MaxRecords });
   return {
     CompositeAlarms: page.filter((alarm) => alarm.kind === 'composite').map(compositeAlarm),
     MetricAlarms: page.filter((alarm) => alarm.kind === 'metric').map(metricAlarm),
@@ -99,7 +99,7 @@ export const describeAlarms = (
 };
 
 /** Returns one page of a list. The token is the index at which the next page starts. */
-export const paged = <Item>(
+export const paginateMetricsApi = <Item>(
   items: readonly Item[],
   { token, size }: { readonly token: string | undefined; readonly size: number },
 ): { page: readonly Item[]; nextToken?: string } => {

@@ -1,5 +1,5 @@
 import { type AlarmState, comparisons, type MetricAlarm, type RegionState } from './alarm.ts';
-import { reasonDataOf, reasonOf } from './metric-alarm-plan.ts';
+import { buildStateReasonData, formatStateReason } from './metric-alarm-plan.ts';
 import { datapoints } from './metric-store.ts';
 import type { CloudwatchDelays, CloudwatchDependencies } from './ports.ts';
 import type { Transitions } from './transitions.ts';
@@ -10,7 +10,7 @@ export interface Evaluation {
   readonly evaluateNow: (region?: string) => void;
 }
 
-interface Parts extends Pick<CloudwatchDependencies, 'clock' | 'isDark'> {
+interface EvaluationDependencies extends Pick<CloudwatchDependencies, 'clock' | 'isUnreachable'> {
   readonly delays: CloudwatchDelays;
   readonly regions: () => Iterable<RegionState>;
   readonly transitions: Transitions;
@@ -19,21 +19,27 @@ interface Parts extends Pick<CloudwatchDependencies, 'clock' | 'isDark'> {
 const isHighResolution = ({ plan }: MetricAlarm): boolean => plan.periodMs < 60_000;
 
 /** Evaluates alarms at whole multiples of their interval, except in unreachable Regions. */
-export const createEvaluation = ({ clock, isDark = () => false, delays, regions, transitions }: Parts): Evaluation => {
+export const createEvaluation = ({
+  clock,
+  isUnreachable = () => false,
+  delays,
+  regions,
+  transitions,
+}: EvaluationDependencies): Evaluation => {
   const cancels = new Set<() => void>();
 
   const evaluate = (home: RegionState, due: (alarm: MetricAlarm) => boolean): void => {
-    if (isDark(home.region)) return;
+    if (isUnreachable(home.region)) return;
     for (const alarm of [...home.alarms.values()]) {
       // An earlier alarm's action may have deleted or replaced this alarm.
       if (home.alarms.get(alarm.name) !== alarm) continue;
       if (alarm.kind === 'composite') transitions.release(home, alarm);
       if (alarm.kind !== 'metric' || !due(alarm)) continue;
-      const moment = { metrics: home.metrics, now: clock.now(), delays };
-      if (isWarmingUp(alarm, moment)) continue;
+      const context = { metrics: home.metrics, now: clock.now(), delays };
+      if (isWarmingUp(alarm, context)) continue;
       alarm.warmsUpUntil = undefined;
-      const verdict = evaluateMetricAlarm(alarm, moment);
-      if (verdict) transitions.enter(home, alarm, verdict);
+      const newState = evaluateMetricAlarm(alarm, context);
+      if (newState) transitions.enter(home, alarm, newState);
     }
   };
 
@@ -63,9 +69,9 @@ export const createEvaluation = ({ clock, isDark = () => false, delays, regions,
   };
 };
 
-type Verdict = Pick<AlarmState, 'value' | 'reason' | 'reasonData'>;
+type NewAlarmState = Pick<AlarmState, 'value' | 'reason' | 'reasonData'>;
 
-interface Moment {
+interface EvaluationContext {
   readonly metrics: RegionState['metrics'];
   readonly now: number;
   readonly delays: Pick<CloudwatchDelays, 'visibilityMs' | 'extraPeriods'>;
@@ -75,14 +81,14 @@ interface Moment {
  * Returns the start of each period in the evaluation range, oldest first. Only complete periods count, and only after
  * their data has had time to become visible.
  */
-const periodsOf = (alarm: MetricAlarm, { now, delays }: Moment): number[] => {
+const listPeriods = (alarm: MetricAlarm, { now, delays }: EvaluationContext): number[] => {
   const { periodMs, n } = alarm.plan;
   const end = Math.floor((now - delays.visibilityMs) / periodMs) * periodMs;
   const count = n + delays.extraPeriods;
   return Array.from({ length: count }, (_, index) => end - (count - index) * periodMs);
 };
 
-const seriesOf = ({ plan }: MetricAlarm, periods: readonly number[], { metrics, now }: Moment) => {
+const getSeries = ({ plan }: MetricAlarm, periods: readonly number[], { metrics, now }: EvaluationContext) => {
   const from = periods[0] ?? 0;
   const window = { from, to: from + periods.length * plan.periodMs, seenAt: now };
   return datapoints(metrics, { ...plan.watched, window });
@@ -92,25 +98,25 @@ const seriesOf = ({ plan }: MetricAlarm, periods: readonly number[], { metrics, 
  * A warm-up ends early once data fills the evaluation window, unless the alarm is configured otherwise.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
  */
-const isWarmingUp = (alarm: MetricAlarm, moment: Moment): boolean => {
-  if (moment.now >= (alarm.warmsUpUntil ?? 0)) return false;
+const isWarmingUp = (alarm: MetricAlarm, context: EvaluationContext): boolean => {
+  if (context.now >= (alarm.warmsUpUntil ?? 0)) return false;
   const mayEndEarly = !alarm.settings.WarmUpConfiguration?.OnlyStartEvaluatingAfterWarmUpPeriodEnds;
-  return !mayEndEarly || seriesOf(alarm, periodsOf(alarm, moment), moment).size < alarm.plan.n;
+  return !mayEndEarly || getSeries(alarm, listPeriods(alarm, context), context).size < alarm.plan.n;
 };
 
 /**
  * Returns the new state for the alarm's current data, or undefined if the state does not change. Has no side effects.
  */
-const evaluateMetricAlarm = (alarm: MetricAlarm, moment: Moment): Verdict | undefined => {
+const evaluateMetricAlarm = (alarm: MetricAlarm, context: EvaluationContext): NewAlarmState | undefined => {
   const { plan } = alarm;
-  const periods = periodsOf(alarm, moment);
-  const series = seriesOf(alarm, periods, moment);
+  const periods = listPeriods(alarm, context);
+  const series = getSeries(alarm, periods, context);
 
   const breaches = (at: number): boolean | undefined => {
     const point = series.get(at);
     return point && comparisons[plan.comparison].breaches(point.value, plan.threshold);
   };
-  const { state, filled } = judge(periods.map(breaches), plan);
+  const { state, filled } = evaluateRange(periods.map(breaches), plan);
   if (state === 'keep' || state === alarm.state.value) return undefined;
 
   const points = periods
@@ -119,14 +125,14 @@ const evaluateMetricAlarm = (alarm: MetricAlarm, moment: Moment): Verdict | unde
       return point ? [{ at, value: point.value }] : [];
     })
     .slice(-plan.n);
-  const facts = { state, points, filled, now: moment.now };
-  return { value: state, reason: reasonOf(plan, facts), reasonData: reasonDataOf(plan, facts) };
+  const facts = { state, points, filled, now: context.now };
+  return { value: state, reason: formatStateReason(plan, facts), reasonData: buildStateReasonData(plan, facts) };
 };
 
 export type StateValue = 'OK' | 'ALARM' | 'INSUFFICIENT_DATA';
 export type TreatMissingData = 'missing' | 'ignore' | 'breaching' | 'notBreaching';
 
-interface Judgement {
+interface RangeResult {
   /** `keep` retains the current state. */
   readonly state: StateValue | 'keep';
   /**
@@ -151,11 +157,14 @@ interface Rule {
  * Source: "Configuring how CloudWatch alarms treat missing data" (CloudWatch user guide). Real datapoints from the
  * whole range are used before any gap is filled. Gaps are only filled as needed to reach `n` datapoints.
  */
-export const judge = (range: readonly (boolean | undefined)[], { m, n, treatMissingData }: Rule): Judgement => {
+export const evaluateRange = (
+  range: readonly (boolean | undefined)[],
+  { m, n, treatMissingData }: Rule,
+): RangeResult => {
   const real = range.filter((point) => point !== undefined);
   const breaching = real.slice(-n).filter(Boolean).length;
   const filled = Math.max(0, n - real.length);
-  const threshold = (count: number): Judgement => ({ state: count >= m ? 'ALARM' : 'OK', filled });
+  const threshold = (count: number): RangeResult => ({ state: count >= m ? 'ALARM' : 'OK', filled });
 
   if (filled === 0) return threshold(breaching);
   if (treatMissingData === 'breaching') return threshold(breaching + filled);

@@ -1,5 +1,5 @@
 import type { ListMetricsCommandInput, ListMetricsOutput } from '@aws-sdk/client-cloudwatch';
-import { paged } from './describe-alarms.ts';
+import { paginateMetricsApi } from './describe-alarms.ts';
 import type { MetricStore } from './metric-store.ts';
 
 /** ListMetrics. Lists the metrics whose namespace, name and dimensions match the request, 500 per page. */
@@ -13,13 +13,13 @@ export const listMetrics = (
       ({ namespace, name, dimensions }) =>
         (!Namespace || namespace === Namespace) &&
         (!MetricName || name === MetricName) &&
-        Dimensions.every((wanted) =>
+        Dimensions.every((filter) =>
           dimensions.some(
-            ({ Name, Value }) => Name === wanted.Name && (wanted.Value === undefined || Value === wanted.Value),
+            ({ Name, Value }) => Name === filter.Name && (filter.Value === undefined || Value === filter.Value),
           ),
         ),
     );
-  const { page, nextToken } = paged(metrics, { token: NextToken, size: 500 });
+  const { page, nextToken } = paginateMetricsApi(metrics, { token: NextToken, size: 500 });
   return {
     Metrics: page.map(({ namespace, name, dimensions }) => ({
       Namespace: namespace,

@@ -1,21 +1,21 @@
 import type { PutMetricAlarmCommandInput } from '@aws-sdk/client-cloudwatch';
 import { checkEnum, comparisons, isComparison, type MetricAlarmPlan } from './alarm.ts';
-import { counted, decimal, eventTime, reasonTime } from './alarm-event.ts';
+import { decimal, eventTime, pluraliseCount, reasonTime } from './alarm-event.ts';
 import type { StateValue, TreatMissingData } from './evaluation.ts';
-import { statisticOf } from './metric-data.ts';
+import { parseMetricStat } from './metric-data.ts';
 import type { Statistic } from './metric-store.ts';
 import { validationError } from './ports.ts';
 
 const treatments: readonly TreatMissingData[] = ['missing', 'ignore', 'breaching', 'notBreaching'];
-const isTreatment = (value: string): value is TreatMissingData => treatments.some((known) => known === value);
+const isTreatment = (value: string): value is TreatMissingData => treatments.some((treatment) => treatment === value);
 
-const watchedOf = (input: PutMetricAlarmCommandInput): Statistic => {
+const parseWatchedStatistic = (input: PutMetricAlarmCommandInput): Statistic => {
   const { Namespace, MetricName, Dimensions, Period, Statistic, Unit, Metrics } = input;
   if (Metrics) throw validationError('The sandbox does not support alarms on multiple metrics or metric math.');
   if (!Namespace || !MetricName)
     throw validationError('Either MetricName and Namespace, or Metrics, must be specified.');
   const Metric = { Namespace, MetricName, Dimensions };
-  return statisticOf({ Metric, Period, Stat: Statistic, Unit }, MetricName);
+  return parseMetricStat({ Metric, Period, Stat: Statistic, Unit }, MetricName);
 };
 
 /** "Period × EvaluationPeriods" is at most a day, or a week for periods of an hour or more (PutMetricAlarm). */
@@ -34,7 +34,7 @@ const checkSpan = (periodMs: number, n: number): void => {
  * Validates PutMetricAlarm as the service does. Rejects anything that the sandbox cannot evaluate instead of ignoring
  * it.
  */
-export const planOf = (input: PutMetricAlarmCommandInput): MetricAlarmPlan => {
+export const buildMetricAlarmPlan = (input: PutMetricAlarmCommandInput): MetricAlarmPlan => {
   const { ComparisonOperator: comparison, EvaluationPeriods: n, DatapointsToAlarm: m = n, Threshold } = input;
   const treatMissingData = input.TreatMissingData ?? 'missing';
   if (input.ThresholdMetricId ?? input.EvaluationCriteria ?? input.EvaluationInterval)
@@ -51,7 +51,7 @@ export const planOf = (input: PutMetricAlarmCommandInput): MetricAlarmPlan => {
   if (!Number.isInteger(m) || m < 1 || m > n)
     throw validationError('DatapointsToAlarm must be at least 1 and at most EvaluationPeriods.');
 
-  const watched = watchedOf(input);
+  const watched = parseWatchedStatistic(input);
   checkSpan(watched.periodMs, n);
   return {
     watched,
@@ -64,7 +64,7 @@ export const planOf = (input: PutMetricAlarmCommandInput): MetricAlarmPlan => {
   };
 };
 
-interface ReasonFacts {
+interface ReasonInput {
   readonly state: StateValue;
   /** The real datapoints that were evaluated, oldest first. */
   readonly points: readonly { readonly at: number; readonly value: number; readonly sampleCount?: number }[];
@@ -73,36 +73,36 @@ interface ReasonFacts {
   readonly now: number;
 }
 
-const filling = ({ treatMissingData }: MetricAlarmPlan, filled: number): string => {
+const describeFilledPoints = ({ treatMissingData }: MetricAlarmPlan, filled: number): string => {
   if (filled === 0 || treatMissingData === 'missing' || treatMissingData === 'ignore') return '';
   const as = treatMissingData === 'breaching' ? 'Breaching' : 'NonBreaching';
-  return ` and ${counted(filled, 'missing datapoint')} ${filled === 1 ? 'was' : 'were'} treated as [${as}]`;
+  return ` and ${pluraliseCount(filled, 'missing datapoint')} ${filled === 1 ? 'was' : 'were'} treated as [${as}]`;
 };
 
 /** Formats a StateReason as CloudWatch does, with the latest datapoint first. */
-export const reasonOf = (plan: MetricAlarmPlan, { state, points, filled }: ReasonFacts): string => {
+export const formatStateReason = (plan: MetricAlarmPlan, { state, points, filled }: ReasonInput): string => {
   const { n, m, threshold, comparison } = plan;
   if (state === 'INSUFFICIENT_DATA')
-    return `Insufficient Data: ${counted(n, 'datapoint')} ${n === 1 ? 'was' : 'were'} unknown.`;
+    return `Insufficient Data: ${pluraliseCount(n, 'datapoint')} ${n === 1 ? 'was' : 'were'} unknown.`;
   if (points.length === 0)
-    return `Threshold Crossed: no datapoints were received for ${counted(n, 'period')}${filling(plan, filled)}.`;
+    return `Threshold Crossed: no datapoints were received for ${pluraliseCount(n, 'period')}${describeFilledPoints(plan, filled)}.`;
 
   const { words, breaches } = comparisons[comparison];
   const alarm = state === 'ALARM';
-  const telling = points.filter(({ value }) => breaches(value, threshold) === alarm).toReversed();
-  const shown = telling.map(({ at, value }) => `${decimal(value)} (${reasonTime(at)})`).join(', ');
-  const verb = `${telling.length === 1 ? 'was' : 'were'}${alarm ? '' : ' not'}`;
-  const least = alarm ? m : n - m + 1;
+  const relevantPoints = points.filter(({ value }) => breaches(value, threshold) === alarm).toReversed();
+  const pointList = relevantPoints.map(({ at, value }) => `${decimal(value)} (${reasonTime(at)})`).join(', ');
+  const verb = `${relevantPoints.length === 1 ? 'was' : 'were'}${alarm ? '' : ' not'}`;
+  const minimum = alarm ? m : n - m + 1;
   const change = alarm ? 'OK -> ALARM' : 'ALARM -> OK';
   return (
-    `Threshold Crossed: ${telling.length} out of the last ${n} datapoints [${shown}] ${verb} ${words} ` +
-    `the threshold (${decimal(threshold)})${filling(plan, filled)} ` +
-    `(minimum ${counted(least, 'datapoint')} for ${change} transition).`
+    `Threshold Crossed: ${relevantPoints.length} out of the last ${n} datapoints [${pointList}] ${verb} ${words} ` +
+    `the threshold (${decimal(threshold)})${describeFilledPoints(plan, filled)} ` +
+    `(minimum ${pluraliseCount(minimum, 'datapoint')} for ${change} transition).`
   );
 };
 
 /** Builds the StateReasonData JSON, with the recent datapoints in chronological order. */
-export const reasonDataOf = (plan: MetricAlarmPlan, { points, now }: ReasonFacts): string => {
+export const buildStateReasonData = (plan: MetricAlarmPlan, { points, now }: ReasonInput): string => {
   const [oldest] = points;
   return JSON.stringify({
     version: '1.0',

@@ -5,9 +5,9 @@ import type {
   MetricStat,
 } from '@aws-sdk/client-cloudwatch';
 import { datapoints, isStatistic, type MetricStore, type Statistic } from './metric-store.ts';
-import { missing, validationError } from './ports.ts';
+import { missingParameterError, validationError } from './ports.ts';
 
-export interface Source {
+export interface MetricSource {
   readonly store: MetricStore;
   readonly now: number;
 }
@@ -15,9 +15,9 @@ export interface Source {
 /** GetMetricData. Returns all points in one response: pagination with `MaxDatapoints` is not simulated. */
 export const getMetricData = (
   { MetricDataQueries = [], StartTime, EndTime, ScanBy }: GetMetricDataCommandInput,
-  { store, now }: Source,
+  { store, now }: MetricSource,
 ): GetMetricDataOutput => {
-  if (!StartTime || !EndTime) throw missing(StartTime ? 'EndTime' : 'StartTime');
+  if (!StartTime || !EndTime) throw missingParameterError(StartTime ? 'EndTime' : 'StartTime');
   if (MetricDataQueries.length < 1 || MetricDataQueries.length > 500)
     throw validationError('The collection MetricDataQueries must have between 1 and 500 members.');
   if (StartTime >= EndTime) throw validationError('The parameter StartTime must be less than the parameter EndTime.');
@@ -47,7 +47,7 @@ export const isPeriod = (seconds: number): boolean =>
   [1, 5, 10, 20, 30].includes(seconds) || (seconds > 0 && seconds % 60 === 0);
 
 /** Validates a query for one metric. */
-export const statisticOf = ({ Metric, Period, Stat, Unit }: MetricStat, id: string): Statistic => {
+export const parseMetricStat = ({ Metric, Period, Stat, Unit }: MetricStat, id: string): Statistic => {
   if (!Metric?.Namespace || !Metric.MetricName)
     throw validationError(`The parameter MetricDataQueries.${id}.MetricStat.Metric needs Namespace and MetricName.`);
   if (!Period || !isPeriod(Period))
@@ -66,5 +66,5 @@ const parseQueries = (queries: readonly MetricDataQuery[]) =>
     if (!/^[a-z][A-Za-z0-9_]*$/.test(Id)) throw validationError(`Invalid metrics list: invalid id '${Id}'`);
     if (!MetricStat) throw validationError(`The sandbox does not support metric math: '${Id}' must have a MetricStat.`);
     const label = Label ?? MetricStat.Metric?.MetricName ?? Id;
-    return { id: Id, label, returnData: ReturnData ?? true, source: statisticOf(MetricStat, Id) };
+    return { id: Id, label, returnData: ReturnData ?? true, source: parseMetricStat(MetricStat, Id) };
   });

@@ -30,11 +30,11 @@ interface Window {
  */
 const RETENTION_MS = 3 * 3_600_000;
 
-const pairs = (dimensions: readonly Dimension[]): (readonly [string, string])[] =>
+const toSortedPairs = (dimensions: readonly Dimension[]): (readonly [string, string])[] =>
   dimensions.map(({ Name = '', Value = '' }) => [Name, Value] as const).sort(([a], [b]) => (a < b ? -1 : 1));
 
-const keyOf = ({ namespace, name, dimensions }: MetricId): string =>
-  JSON.stringify([namespace, name, ...pairs(dimensions)]);
+const toMetricKey = ({ namespace, name, dimensions }: MetricId): string =>
+  JSON.stringify([namespace, name, ...toSortedPairs(dimensions)]);
 
 /** The metrics of one Region. Each distinct set of dimensions is a separate metric. */
 export class MetricStore {
@@ -42,7 +42,7 @@ export class MetricStore {
 
   /** Also drops samples that are older than the retention period, to keep memory bounded. */
   put(id: MetricId, { sample, now }: { sample: Sample; now: number }): void {
-    const key = keyOf(id);
+    const key = toMetricKey(id);
     const metric = this.#metrics.get(key) ?? { id, samples: [] };
     const oldest = metric.samples[0];
     if (oldest && oldest.at < now - RETENTION_MS)
@@ -52,7 +52,7 @@ export class MetricStore {
   }
 
   samples(id: MetricId, { from, to, seenAt }: Window): readonly Sample[] {
-    const samples = this.#metrics.get(keyOf(id))?.samples ?? [];
+    const samples = this.#metrics.get(toMetricKey(id))?.samples ?? [];
     return samples.filter(({ at, visibleAt }) => at >= from && at < to && visibleAt <= seenAt);
   }
 
@@ -64,7 +64,7 @@ export class MetricStore {
 const sum = (samples: readonly Sample[]): number => samples.reduce((total, sample) => total + sample.sum, 0);
 const count = (samples: readonly Sample[]): number => samples.reduce((total, sample) => total + sample.count, 0);
 
-const plain: Readonly<Record<string, (samples: readonly Sample[]) => number>> = {
+const aggregators: Readonly<Record<string, (samples: readonly Sample[]) => number>> = {
   Sum: sum,
   SampleCount: count,
   Average: (samples) => sum(samples) / count(samples),
@@ -73,7 +73,7 @@ const plain: Readonly<Record<string, (samples: readonly Sample[]) => number>> = 
 };
 
 /** Whether the sandbox supports this statistic. Percentiles are not supported. */
-export const isStatistic = (name: string): boolean => name in plain;
+export const isStatistic = (name: string): boolean => name in aggregators;
 
 export interface Datapoint {
   readonly value: number;
@@ -97,7 +97,7 @@ export const datapoints = (
   const periods = Map.groupBy(samples, ({ at }) => Math.floor(at / periodMs) * periodMs);
   const points = new Map<number, Datapoint>();
   for (const [start, members] of [...periods].sort(([a], [b]) => a - b)) {
-    const value = plain[name]?.(members);
+    const value = aggregators[name]?.(members);
     if (value !== undefined) points.set(start, { value, sampleCount: count(members) });
   }
   return points;

@@ -62,7 +62,7 @@ export interface CloudwatchDependencies {
   readonly account: string;
   readonly actions: AlarmActions;
   /** Alarms are not evaluated in an unreachable Region. */
-  readonly isDark?: (region: string) => boolean;
+  readonly isUnreachable?: (region: string) => boolean;
   readonly delays?: Partial<CloudwatchDelays>;
 }
 
@@ -74,7 +74,7 @@ const badValue = (message: string): AwsError => new AwsError('InvalidParameterVa
 export const invalidValue = (value: unknown, parameter: string): AwsError =>
   badValue(`The value ${String(value)} for parameter ${parameter} is invalid.`);
 
-export const missing = (parameter: string): AwsError =>
+export const missingParameterError = (parameter: string): AwsError =>
   new AwsError('MissingParameter', `The parameter ${parameter} is required.`);
 
 export const badCombination = (message: string): AwsError => new AwsError('InvalidParameterCombination', message);

@@ -1,24 +1,27 @@
 import type { MetricDatum, PutMetricDataCommandInput } from '@aws-sdk/client-cloudwatch';
 import type { MetricId, Sample } from './metric-store.ts';
-import { invalidValue, missing } from './ports.ts';
+import { invalidValue, missingParameterError } from './ports.ts';
 
-interface Arrival {
+interface IngestionTiming {
   readonly now: number;
   readonly visibilityMs: number;
 }
 
-type Figures = Pick<Sample, 'count' | 'sum' | 'minimum' | 'maximum'>;
+type Statistics = Pick<Sample, 'count' | 'sum' | 'minimum' | 'maximum'>;
 
 /** Computes a datum's statistics from `Value`, from `Values` with `Counts`, or from `StatisticValues`. */
-const figures = ({ Value, Values, Counts = [], StatisticValues }: MetricDatum, place: string): Figures => {
+const computeStatistics = (
+  { Value, Values, Counts = [], StatisticValues }: MetricDatum,
+  fieldPath: string,
+): Statistics => {
   if (StatisticValues) {
     const { SampleCount: count = 0, Sum: sum = 0, Minimum: minimum = 0, Maximum: maximum = 0 } = StatisticValues;
     return { count, sum, minimum, maximum };
   }
   const values = Values ?? (Value === undefined ? [] : [Value]);
-  if (values.length === 0) throw missing(`${place}.Value`);
-  const wrong = values.find((value) => !Number.isFinite(value));
-  if (wrong !== undefined) throw invalidValue(wrong, `${place}.Value`);
+  if (values.length === 0) throw missingParameterError(`${fieldPath}.Value`);
+  const nonFiniteValue = values.find((value) => !Number.isFinite(value));
+  if (nonFiniteValue !== undefined) throw invalidValue(nonFiniteValue, `${fieldPath}.Value`);
   const counts = values.map((_, index) => Counts[index] ?? 1);
   return {
     count: counts.reduce((total, count) => total + count, 0),
@@ -29,29 +32,29 @@ const figures = ({ Value, Values, Counts = [], StatisticValues }: MetricDatum, p
 };
 
 /** Converts a PutMetricData request to samples, in request order. One invalid datum fails the whole request. */
-export const samplesOf = (
+export const toMetricSamples = (
   { Namespace, MetricData = [], EntityMetricData = [] }: Partial<PutMetricDataCommandInput>,
-  { now, visibilityMs }: Arrival,
+  { now, visibilityMs }: IngestionTiming,
 ): { id: MetricId; sample: Sample }[] => {
-  if (!Namespace) throw missing('Namespace');
+  if (!Namespace) throw missingParameterError('Namespace');
   const data = [...MetricData, ...EntityMetricData.flatMap((entity) => entity.MetricData ?? [])];
-  if (data.length === 0) throw missing('MetricData');
+  if (data.length === 0) throw missingParameterError('MetricData');
 
   return data.map((datum, index) => {
-    const place = `MetricData.member.${index + 1}`;
+    const fieldPath = `MetricData.member.${index + 1}`;
     const { MetricName, Unit = 'None', StorageResolution: resolution = 60 } = datum;
-    if (!MetricName) throw missing(`${place}.MetricName`);
-    if (resolution !== 1 && resolution !== 60) throw invalidValue(resolution, `${place}.StorageResolution`);
+    if (!MetricName) throw missingParameterError(`${fieldPath}.MetricName`);
+    if (resolution !== 1 && resolution !== 60) throw invalidValue(resolution, `${fieldPath}.StorageResolution`);
     const at = datum.Timestamp?.getTime() ?? now;
     const stored = Math.floor(at / (resolution * 1000)) * resolution * 1000;
     return {
       id: { namespace: Namespace, name: MetricName, dimensions: datum.Dimensions ?? [] },
-      sample: { at: stored, visibleAt: now + visibilityMs, unit: Unit, ...figures(datum, place) },
+      sample: { at: stored, visibleAt: now + visibilityMs, unit: Unit, ...computeStatistics(datum, fieldPath) },
     };
   });
 };
 
-interface Embedded {
+interface EmbeddedMetrics {
   readonly Namespace: string;
   readonly MetricData: MetricDatum[];
 }
@@ -60,25 +63,28 @@ interface Embedded {
  * Extracts the metrics from a log line in CloudWatch embedded metric format. Returns an empty list for any other line.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Specification.html
  */
-export const embeddedMetrics = (line: string): Embedded[] => {
-  const root = parsed(line);
-  const directives = list(member(member(root, '_aws'), 'CloudWatchMetrics'));
-  const at = member(member(root, '_aws'), 'Timestamp');
+export const embeddedMetrics = (line: string): EmbeddedMetrics[] => {
+  const root = tryParseJson(line);
+  const directives = asArray(getProperty(getProperty(root, '_aws'), 'CloudWatchMetrics'));
+  const at = getProperty(getProperty(root, '_aws'), 'Timestamp');
   return directives.map((directive) => ({
-    Namespace: String(member(directive, 'Namespace')),
-    MetricData: list(member(directive, 'Dimensions')).flatMap((names) =>
-      list(member(directive, 'Metrics')).map((metric) => ({
-        MetricName: String(member(metric, 'Name')),
-        Dimensions: list(names).map((name) => ({ Name: String(name), Value: String(member(root, String(name))) })),
-        Value: Number(member(root, String(member(metric, 'Name')))),
-        ...(member(metric, 'StorageResolution') === 1 && { StorageResolution: 1 }),
+    Namespace: String(getProperty(directive, 'Namespace')),
+    MetricData: asArray(getProperty(directive, 'Dimensions')).flatMap((names) =>
+      asArray(getProperty(directive, 'Metrics')).map((metric) => ({
+        MetricName: String(getProperty(metric, 'Name')),
+        Dimensions: asArray(names).map((name) => ({
+          Name: String(name),
+          Value: String(getProperty(root, String(name))),
+        })),
+        Value: Number(getProperty(root, String(getProperty(metric, 'Name')))),
+        ...(getProperty(metric, 'StorageResolution') === 1 && { StorageResolution: 1 }),
         ...(typeof at === 'number' && { Timestamp: new Date(at) }),
       })),
     ),
   }));
 };
 
-const parsed = (line: string): unknown => {
+const tryParseJson = (line: string): unknown => {
   if (!line.includes('"CloudWatchMetrics"')) return undefined;
   try {
     return JSON.parse(line);
@@ -87,7 +93,7 @@ const parsed = (line: string): unknown => {
   }
 };
 
-const member = (value: unknown, name: string): unknown =>
+const getProperty = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 
-const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+const asArray = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);

@@ -1,7 +1,7 @@
 import { type Alarm, type AlarmState, actionsFor, type CompositeAlarm, type RegionState } from './alarm.ts';
 import { eventTime, lambdaEvent, longTime, type Transition } from './alarm-event.ts';
 import { alarmMessage, alarmSubject } from './alarm-message.ts';
-import { alarmsOf, holds } from './alarm-rule.ts';
+import { evaluateAlarmRule, listRuleAlarms } from './alarm-rule.ts';
 import type { CloudwatchDependencies } from './ports.ts';
 
 type NewState = Pick<AlarmState, 'value' | 'reason' | 'reasonData' | 'triggering'>;
@@ -16,24 +16,25 @@ export interface Transitions {
    * Evaluates a composite alarm's rule. `cause` appears in the new state reason: either a change to the composite
    * alarm, or a child.
    */
-  readonly evaluate: (home: RegionState, composite: CompositeAlarm, because: Alarm | 'created' | 'updated') => void;
+  readonly evaluate: (home: RegionState, composite: CompositeAlarm, cause: Alarm | 'created' | 'updated') => void;
   /** Runs the actions of a composite whose suppression has ended. */
   readonly release: (home: RegionState, composite: CompositeAlarm) => void;
 }
 
 /** Finds an alarm by name or ARN. */
-export const namedAlarm = ({ alarms }: RegionState, reference: string): Alarm | undefined =>
+export const findAlarmByReference = ({ alarms }: RegionState, reference: string): Alarm | undefined =>
   alarms.get(reference) ?? [...alarms.values()].find(({ arn }) => arn === reference);
 
 /** Lists the composite alarms whose rules refer to this alarm. */
-export const parentsOf = (home: RegionState, alarm: Alarm): CompositeAlarm[] =>
+export const listParentAlarms = (home: RegionState, alarm: Alarm): CompositeAlarm[] =>
   [...home.alarms.values()].filter(
     (other): other is CompositeAlarm =>
-      other.kind === 'composite' && alarmsOf(other.rule).some((name) => namedAlarm(home, name) === alarm),
+      other.kind === 'composite' &&
+      listRuleAlarms(other.rule).some((name) => findAlarmByReference(home, name) === alarm),
   );
 
-const suppressorOf = (home: RegionState, { settings: { ActionsSuppressor } }: CompositeAlarm): Alarm | undefined =>
-  ActionsSuppressor === undefined ? undefined : namedAlarm(home, ActionsSuppressor);
+const findSuppressor = (home: RegionState, { settings: { ActionsSuppressor } }: CompositeAlarm): Alarm | undefined =>
+  ActionsSuppressor === undefined ? undefined : findAlarmByReference(home, ActionsSuppressor);
 
 /**
  * Actions are suppressed while the suppressor is in ALARM. They are also delayed by the wait period before it enters
@@ -45,20 +46,20 @@ const suppressedUntil = (
   composite: CompositeAlarm,
   { now, period }: { readonly now: number; readonly period: 'Wait' | 'Extension' },
 ): number =>
-  suppressorOf(home, composite)?.state.value === 'ALARM'
+  findSuppressor(home, composite)?.state.value === 'ALARM'
     ? Number.POSITIVE_INFINITY
     : now + (composite.settings[`ActionsSuppressor${period}Period`] ?? 0) * 1000;
 
-const followSuppressor = (home: RegionState, suppressor: Alarm, now: number): void => {
+const updateSuppressions = (home: RegionState, suppressor: Alarm, now: number): void => {
   for (const each of home.alarms.values())
-    if (each.kind === 'composite' && each.suppression && suppressorOf(home, each) === suppressor)
+    if (each.kind === 'composite' && each.suppression && findSuppressor(home, each) === suppressor)
       each.suppression = { ...each.suppression, until: suppressedUntil(home, each, { now, period: 'Extension' }) };
 };
 
 const isLambda = (arn: string): boolean => arn.startsWith('arn:aws:lambda:');
 const isSns = (arn: string): boolean => arn.startsWith('arn:aws:sns:');
 
-const perform = (transition: Transition, actions: CloudwatchDependencies['actions']): void => {
+const runActions = (transition: Transition, actions: CloudwatchDependencies['actions']): void => {
   const { alarm, region } = transition;
   if (!alarm.actionsEnabled) return;
 
@@ -72,14 +73,14 @@ const perform = (transition: Transition, actions: CloudwatchDependencies['action
   }
 };
 
-const compositeState = (composite: CompositeAlarm, because: Alarm | 'created' | 'updated', value: 'ALARM' | 'OK') => {
-  if (typeof because === 'string')
+const compositeState = (composite: CompositeAlarm, cause: Alarm | 'created' | 'updated', value: 'ALARM' | 'OK') => {
+  if (typeof cause === 'string')
     return {
       value,
-      reason: `${composite.arn} was ${because} and its alarm rule evaluates to ${value}`,
+      reason: `${composite.arn} was ${cause} and its alarm rule evaluates to ${value}`,
       reasonData: JSON.stringify({ triggeringAlarms: [] }),
     };
-  const { arn, state } = because;
+  const { arn, state } = cause;
   const at = state.transitionedAt;
   const triggering = [{ arn, value: state.value, at }];
   return {
@@ -97,7 +98,7 @@ const compositeState = (composite: CompositeAlarm, because: Alarm | 'created' | 
  * only evaluated when a child changes or its rule is put, so a forced state (SetAlarmState) lasts until then.
  */
 export const createTransitions = (dependencies: CloudwatchDependencies): Transitions => {
-  const { clock, history, account, actions, isDark = () => false } = dependencies;
+  const { clock, history, account, actions, isUnreachable = () => false } = dependencies;
   // "The evaluation of composite alarms stops if CloudWatch detects a cycle in the evaluation path."
   const path = new Set<CompositeAlarm>();
 
@@ -115,19 +116,21 @@ export const createTransitions = (dependencies: CloudwatchDependencies): Transit
       detail: { type: alarm.kind, from: previous.value, to: next.value, reason: next.reason, forced },
     });
     // A state change discards the pending wait from the previous change.
-    if (alarm.kind === 'composite' && suppressorOf(home, alarm))
+    if (alarm.kind === 'composite' && findSuppressor(home, alarm))
       alarm.suppression = { previous, until: suppressedUntil(home, alarm, { now, period: 'Wait' }) };
-    else perform({ region: home.region, account, alarm, previous }, actions);
-    if (previous.value === 'ALARM' || next.value === 'ALARM') followSuppressor(home, alarm, now);
-    for (const parent of parentsOf(home, alarm)) evaluate(home, parent, alarm);
+    else runActions({ region: home.region, account, alarm, previous }, actions);
+    if (previous.value === 'ALARM' || next.value === 'ALARM') updateSuppressions(home, alarm, now);
+    for (const parent of listParentAlarms(home, alarm)) evaluate(home, parent, alarm);
   };
 
-  const evaluate: Transitions['evaluate'] = (home, composite, because) => {
-    if (isDark(home.region) || path.has(composite)) return;
+  const evaluate: Transitions['evaluate'] = (home, composite, cause) => {
+    if (isUnreachable(home.region) || path.has(composite)) return;
     path.add(composite);
     try {
-      const value = holds(composite.rule, (name) => namedAlarm(home, name)?.state.value) ? 'ALARM' : 'OK';
-      if (value !== composite.state.value) enter(home, composite, compositeState(composite, because, value));
+      const value = evaluateAlarmRule(composite.rule, (name) => findAlarmByReference(home, name)?.state.value)
+        ? 'ALARM'
+        : 'OK';
+      if (value !== composite.state.value) enter(home, composite, compositeState(composite, cause, value));
     } finally {
       path.delete(composite);
     }
@@ -137,7 +140,7 @@ export const createTransitions = (dependencies: CloudwatchDependencies): Transit
     const { suppression } = composite;
     if (!suppression || suppression.until > clock.now()) return;
     composite.suppression = undefined;
-    perform({ region: home.region, account, alarm: composite, previous: suppression.previous }, actions);
+    runActions({ region: home.region, account, alarm: composite, previous: suppression.previous }, actions);
   };
 
   return { enter, evaluate, release };

@@ -2,38 +2,38 @@ import { AwsError } from '../../service.ts';
 import { type Condition, type Operand, parseCondition, parseUpdate, type Update } from './expression.ts';
 
 /** An object in DynamoDB's JSON wire format. */
-export type Wire = Readonly<Record<string, unknown>>;
+export type DynamoJson = Readonly<Record<string, unknown>>;
 
 /** An item or a key: typed values by attribute name. Items are immutable, so an update replaces the item. */
-export type Item = Wire;
+export type Item = DynamoJson;
 
-export const isObject = (value: unknown): value is Wire =>
+export const isObject = (value: unknown): value is DynamoJson =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
  * Converts typed attribute values to plain values, which are shorter in the history and easier for checkers to read.
  */
-export const plain = (item: Item): Record<string, unknown> =>
+export const toPlainItem = (item: Item): Record<string, unknown> =>
   Object.fromEntries(Object.entries(item).map(([name, value]) => [name, plainValue(value)]));
 
-const plainValue = (typed: unknown): unknown => {
-  if (!isObject(typed)) return typed;
-  const [[type, value] = []] = Object.entries(typed);
+const plainValue = (splitTypedValue: unknown): unknown => {
+  if (!isObject(splitTypedValue)) return splitTypedValue;
+  const [[type, value] = []] = Object.entries(splitTypedValue);
   if (type === 'N') return Number(value);
   if (type === 'NULL') return null;
   if (type === 'NS' && Array.isArray(value)) return value.map(Number);
   if (type === 'L' && Array.isArray(value)) return value.map(plainValue);
-  if (type === 'M' && isObject(value)) return plain(value);
+  if (type === 'M' && isObject(value)) return toPlainItem(value);
   return type === 'B' || type === 'BS' ? '(binary)' : value;
 };
 
-export const bindings = (input: Wire): Bindings => ({
+export const bindings = (input: DynamoJson): Bindings => ({
   names: isObject(input.ExpressionAttributeNames) ? input.ExpressionAttributeNames : {},
   values: isObject(input.ExpressionAttributeValues) ? input.ExpressionAttributeValues : {},
 });
 
 const EXPRESSIONS = ['UpdateExpression', 'ConditionExpression', 'KeyConditionExpression'];
-const KNOWN = new Set([
+const SUPPORTED_MEMBERS = new Set([
   'TableName',
   'Key',
   'Item',
@@ -46,8 +46,8 @@ const KNOWN = new Set([
 ]);
 
 /** Rejects members that the sandbox does not support. Like DynamoDB, also rejects unused placeholders. */
-export const refuseUnknown = (input: Wire): void => {
-  const unknown = Object.keys(input).find((member) => !KNOWN.has(member));
+export const rejectUnsupportedInput = (input: DynamoJson): void => {
+  const unknown = Object.keys(input).find((member) => !SUPPORTED_MEMBERS.has(member));
   if (unknown) throw new AwsError('ValidationException', `The sandbox's DynamoDB does not support ${unknown}`);
   const used = new Set(EXPRESSIONS.flatMap((name) => String(input[name]).match(/[#:]\w+/g) ?? []));
   const { names, values } = bindings(input);
@@ -63,39 +63,40 @@ export const refuseUnknown = (input: Wire): void => {
 };
 
 /** Caches parsed expressions. There are only a few, and every run uses the same ones. */
-const cached = <T>(parse: (text: string) => T): ((text: string) => T) => {
-  const known = new Map<string, T>();
+const memoise = <T>(parse: (text: string) => T): ((text: string) => T) => {
+  const cache = new Map<string, T>();
   return (text) => {
-    const parsed = known.get(text) ?? parse(text);
-    known.set(text, parsed);
+    const parsed = cache.get(text) ?? parse(text);
+    cache.set(text, parsed);
     return parsed;
   };
 };
-const conditionOf = cached(parseCondition);
-const updateOf = cached(parseUpdate);
-export const condition = (input: Wire): Condition => conditionOf(String(input.ConditionExpression));
-export const keyCondition = (input: Wire): Condition => conditionOf(String(input.KeyConditionExpression));
-export const update = (input: Wire): Update => updateOf(String(input.UpdateExpression));
+const parseConditionCached = memoise(parseCondition);
+const parseUpdateCached = memoise(parseUpdate);
+export const condition = (input: DynamoJson): Condition => parseConditionCached(String(input.ConditionExpression));
+export const keyCondition = (input: DynamoJson): Condition =>
+  parseConditionCached(String(input.KeyConditionExpression));
+export const update = (input: DynamoJson): Update => parseUpdateCached(String(input.UpdateExpression));
 
 /** The placeholders (`#name` and `:value`) of one request. */
 interface Bindings {
-  readonly names: Wire;
-  readonly values: Wire;
+  readonly names: DynamoJson;
+  readonly values: DynamoJson;
 }
 
-export const holds = (condition: Condition, item: Item, bound: Bindings): boolean => {
+export const evaluateItemCondition = (condition: Condition, item: Item, bound: Bindings): boolean => {
   switch (condition.kind) {
     case 'and':
-      return condition.parts.every((part) => holds(part, item, bound));
+      return condition.parts.every((part) => evaluateItemCondition(part, item, bound));
     case 'or':
-      return condition.parts.some((part) => holds(part, item, bound));
+      return condition.parts.some((part) => evaluateItemCondition(part, item, bound));
     case 'not':
-      return !holds(condition.part, item, bound);
+      return !evaluateItemCondition(condition.part, item, bound);
     case 'exists':
-      return (at(item, condition.path, bound) !== undefined) === condition.wanted;
+      return (getAtPath(item, condition.path, bound) !== undefined) === condition.wanted;
     case 'compare': {
-      const [left, right] = [resolved(condition.left, item, bound), resolved(condition.right, item, bound)];
-      return compares(condition.operator, left, right);
+      const [left, right] = [resolveOperand(condition.left, item, bound), resolveOperand(condition.right, item, bound)];
+      return compareValues(condition.operator, left, right);
     }
   }
 };
@@ -104,19 +105,19 @@ export const holds = (condition: Condition, item: Item, bound: Bindings): boolea
  * Returns the item after an update. Every SET reads the original item. Throws if an expression reads a missing
  * attribute or modifies a map that does not exist.
  */
-export const updated = (update: Update, item: Item, bound: Bindings): Item => {
+export const applyItemUpdate = (update: Update, item: Item, bound: Bindings): Item => {
   const values = update.set.map(({ path, value }) => {
-    const found = resolved(value, item, bound);
+    const found = resolveOperand(value, item, bound);
     if (found === undefined)
       throw invalid('The provided expression refers to an attribute that does not exist in the item');
-    return { path: path.map((name) => nameOf(name, bound)), found };
+    return { path: path.map((name) => resolveName(name, bound)), found };
   });
   let next = item;
   for (const { path, found } of values) next = withValue(next, path, found);
   for (const path of update.remove)
     next = withValue(
       next,
-      path.map((name) => nameOf(name, bound)),
+      path.map((name) => resolveName(name, bound)),
       undefined,
     );
   return next;
@@ -134,8 +135,8 @@ const withValue = (item: Item, [name = '', ...rest]: readonly string[], value: u
   return others;
 };
 
-const resolved = (operand: Operand, item: Item, bound: Bindings): unknown =>
-  'value' in operand ? given(operand.value, bound) : at(item, operand.path, bound);
+const resolveOperand = (operand: Operand, item: Item, bound: Bindings): unknown =>
+  'value' in operand ? given(operand.value, bound) : getAtPath(item, operand.path, bound);
 
 const given = (placeholder: string, { values }: Bindings): unknown => {
   if (placeholder in values) return values[placeholder];
@@ -144,13 +145,13 @@ const given = (placeholder: string, { values }: Bindings): unknown => {
   );
 };
 
-const nameOf = (name: string, { names }: Bindings): string => (name.startsWith('#') ? String(names[name]) : name);
+const resolveName = (name: string, { names }: Bindings): string => (name.startsWith('#') ? String(names[name]) : name);
 
-const at = (item: Item, path: readonly string[], bound: Bindings): unknown => {
+const getAtPath = (item: Item, path: readonly string[], bound: Bindings): unknown => {
   let found: unknown = { M: item };
   for (const name of path) {
     const members = isObject(found) ? found.M : undefined;
-    found = isObject(members) ? members[nameOf(name, bound)] : undefined;
+    found = isObject(members) ? members[resolveName(name, bound)] : undefined;
   }
   return found;
 };
@@ -158,9 +159,9 @@ const at = (item: Item, path: readonly string[], bound: Bindings): unknown => {
 /**
  * A missing attribute is neither equal to nor ordered against any value. The same applies to values of different types.
  */
-const compares = (operator: string, left: unknown, right: unknown): boolean => {
-  const [leftType, leftValue] = typed(left);
-  const [rightType, rightValue] = typed(right);
+const compareValues = (operator: string, left: unknown, right: unknown): boolean => {
+  const [leftType, leftValue] = splitTypedValue(left);
+  const [rightType, rightValue] = splitTypedValue(right);
   const same = leftType !== undefined && leftType === rightType;
   const equal =
     same && (leftType === 'N' ? Number(leftValue) === Number(rightValue) : deepEqual(leftValue, rightValue));
@@ -174,7 +175,7 @@ const compares = (operator: string, left: unknown, right: unknown): boolean => {
   return { '<': order < 0, '<=': order <= 0, '>': order > 0, '>=': order >= 0 }[operator] ?? false;
 };
 
-const typed = (value: unknown): readonly [string?, unknown?] =>
+const splitTypedValue = (value: unknown): readonly [string?, unknown?] =>
   isObject(value) ? (Object.entries(value)[0] ?? []) : [];
 
 const deepEqual = (a: unknown, b: unknown): boolean => {

@@ -18,72 +18,72 @@ export interface Update {
  * Parses a condition with comparisons, attribute_exists, attribute_not_exists, AND, OR and NOT. Rejects anything else.
  */
 export const parseCondition = (text: string): Condition => {
-  const words = new Words(text);
-  const condition = readOr(words);
-  words.end();
+  const tokens = new TokenStream(text);
+  const condition = readOr(tokens);
+  tokens.end();
   return condition;
 };
 
 /** Parses an UpdateExpression with SET and REMOVE clauses. */
 export const parseUpdate = (text: string): Update => {
-  const words = new Words(text);
+  const tokens = new TokenStream(text);
   const set: Update['set'][number][] = [];
   const remove: string[][] = [];
-  while (!words.done) {
-    const clause = words.take().toUpperCase();
-    if (clause !== 'SET' && clause !== 'REMOVE') throw words.unknown(clause);
+  while (!tokens.done) {
+    const clause = tokens.take().toUpperCase();
+    if (clause !== 'SET' && clause !== 'REMOVE') throw tokens.unknown(clause);
     do {
-      const path = readPath(words);
+      const path = readPath(tokens);
       if (clause === 'REMOVE') remove.push(path);
       else {
-        words.expect('=');
-        set.push({ path, value: readOperand(words) });
+        tokens.expect('=');
+        set.push({ path, value: readOperand(tokens) });
       }
-    } while (words.accept(','));
+    } while (tokens.accept(','));
   }
   return { set, remove };
 };
 
-const readOr = (words: Words): Condition => readChain(words, 'or', readAnd);
-const readAnd = (words: Words): Condition => readChain(words, 'and', readNot);
+const readOr = (tokens: TokenStream): Condition => readChain(tokens, 'or', readAnd);
+const readAnd = (tokens: TokenStream): Condition => readChain(tokens, 'and', readNot);
 
-const readChain = (words: Words, kind: 'and' | 'or', next: (words: Words) => Condition): Condition => {
-  const parts = [next(words)];
-  while (words.accept(kind)) parts.push(next(words));
+const readChain = (tokens: TokenStream, kind: 'and' | 'or', next: (tokens: TokenStream) => Condition): Condition => {
+  const parts = [next(tokens)];
+  while (tokens.accept(kind)) parts.push(next(tokens));
   const [only] = parts;
   return parts.length === 1 && only ? only : { kind, parts };
 };
 
-const readNot = (words: Words): Condition => {
-  if (words.accept('not')) return { kind: 'not', part: readNot(words) };
-  if (words.accept('(')) {
-    const inner = readOr(words);
-    words.expect(')');
+const readNot = (tokens: TokenStream): Condition => {
+  if (tokens.accept('not')) return { kind: 'not', part: readNot(tokens) };
+  if (tokens.accept('(')) {
+    const inner = readOr(tokens);
+    tokens.expect(')');
     return inner;
   }
   for (const wanted of [true, false])
-    if (words.accept(wanted ? 'attribute_exists' : 'attribute_not_exists')) {
-      words.expect('(');
-      const path = readPath(words);
-      words.expect(')');
+    if (tokens.accept(wanted ? 'attribute_exists' : 'attribute_not_exists')) {
+      tokens.expect('(');
+      const path = readPath(tokens);
+      tokens.expect(')');
       return { kind: 'exists', path, wanted };
     }
-  const left = readOperand(words);
-  const operator = words.take();
-  if (!['=', '<>', '<', '<=', '>', '>='].includes(operator)) throw words.unknown(operator);
-  return { kind: 'compare', operator, left, right: readOperand(words) };
+  const left = readOperand(tokens);
+  const operator = tokens.take();
+  if (!['=', '<>', '<', '<=', '>', '>='].includes(operator)) throw tokens.unknown(operator);
+  return { kind: 'compare', operator, left, right: readOperand(tokens) };
 };
 
-const readOperand = (words: Words): Operand =>
-  words.next.startsWith(':') ? { value: words.take() } : { path: readPath(words) };
+const readOperand = (tokens: TokenStream): Operand =>
+  tokens.next.startsWith(':') ? { value: tokens.take() } : { path: readPath(tokens) };
 
-const readPath = (words: Words): string[] => {
-  const path = words.take().split('.');
-  if (path.some((name) => !/^#?\w+$/.test(name))) throw words.unknown(path.join('.'));
+const readPath = (tokens: TokenStream): string[] => {
+  const path = tokens.take().split('.');
+  if (path.some((name) => !/^#?\w+$/.test(name))) throw tokens.unknown(path.join('.'));
   return path;
 };
 
-class Words {
+class TokenStream {
   readonly #tokens: readonly string[];
   readonly #text: string;
   #position = 0;
@@ -102,27 +102,27 @@ class Words {
   }
 
   take(): string {
-    const word = this.next;
+    const token = this.next;
     this.#position += 1;
-    return word;
+    return token;
   }
 
-  accept(word: string): boolean {
-    if (this.next.toLowerCase() !== word) return false;
+  accept(token: string): boolean {
+    if (this.next.toLowerCase() !== token) return false;
     this.#position += 1;
     return true;
   }
 
-  expect(word: string): void {
-    if (!this.accept(word)) throw this.unknown(this.next);
+  expect(token: string): void {
+    if (!this.accept(token)) throw this.unknown(this.next);
   }
 
   end(): void {
     if (!this.done) throw this.unknown(this.next);
   }
 
-  unknown(word: string): AwsError {
-    const message = `The sandbox's DynamoDB does not support ${JSON.stringify(word)} in: ${this.#text}`;
+  unknown(token: string): AwsError {
+    const message = `The sandbox's DynamoDB does not support ${JSON.stringify(token)} in: ${this.#text}`;
     return new AwsError('ValidationException', message);
   }
 }

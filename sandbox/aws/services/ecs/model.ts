@@ -58,7 +58,7 @@ export interface ServiceSettings {
 /** The contents of a task definition revision. */
 export type Revision = Pick<ServiceSettings, 'image' | 'secrets' | 'environment'>;
 
-export const usualSettings: ServiceSettings = {
+export const defaultServiceSettings: ServiceSettings = {
   desiredCount: 2,
   controller: 'ECS',
   schedulingStrategy: 'REPLICA',
@@ -90,7 +90,7 @@ export interface EcsDelays {
 }
 
 /** Estimates. Users report rollouts of 3 to 11 minutes, and these delays add up to 3 minutes. */
-export const usualEcsDelays: EcsDelays = {
+export const defaultEcsDelays: EcsDelays = {
   provision: 45_000,
   healthCheck: 75_000,
   drain: 60_000,

@@ -1,6 +1,6 @@
 import type { ServiceSettings, Task } from './model.ts';
 
-interface Facts {
+interface SchedulerInput {
   readonly settings: Pick<ServiceSettings, 'desiredCount' | 'deploymentConfiguration'>;
   /** The id of the PRIMARY deployment. */
   readonly primary: string;
@@ -12,28 +12,28 @@ interface Facts {
  * stopped if `minimumHealthyPercent` of the desired count, rounded up, remains healthy.
  * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html
  */
-export const tasksToStop = ({ settings, primary, tasks }: Facts): readonly Task[] => {
+export const tasksToStop = ({ settings, primary, tasks }: SchedulerInput): readonly Task[] => {
   const { desiredCount, deploymentConfiguration } = settings;
-  const staying = tasks.filter(({ state }) => state !== 'draining');
+  const activeTasks = tasks.filter(({ state }) => state !== 'draining');
   const unwanted = [
-    ...staying.filter(({ deployment }) => deployment !== primary),
-    ...staying.filter(({ deployment }) => deployment === primary).slice(desiredCount),
+    ...activeTasks.filter(({ deployment }) => deployment !== primary),
+    ...activeTasks.filter(({ deployment }) => deployment === primary).slice(desiredCount),
   ];
-  const least = Math.ceil((desiredCount * (deploymentConfiguration.minimumHealthyPercent ?? 100)) / 100);
-  const dispensable = Math.max(0, staying.filter(isHealthy).length - least);
-  return [...unwanted.filter((task) => !isHealthy(task)), ...unwanted.filter(isHealthy).slice(0, dispensable)];
+  const minHealthy = Math.ceil((desiredCount * (deploymentConfiguration.minimumHealthyPercent ?? 100)) / 100);
+  const stoppableCount = Math.max(0, activeTasks.filter(isHealthy).length - minHealthy);
+  return [...unwanted.filter((task) => !isHealthy(task)), ...unwanted.filter(isHealthy).slice(0, stoppableCount)];
 };
 
 /** Returns the number of tasks to launch next. The total stays within `maximumPercent`, rounded down. */
-export const countToLaunch = ({ settings, primary, tasks }: Facts): number => {
+export const countToLaunch = ({ settings, primary, tasks }: SchedulerInput): number => {
   const { desiredCount, deploymentConfiguration } = settings;
-  const most = Math.floor((desiredCount * (deploymentConfiguration.maximumPercent ?? 200)) / 100);
-  const own = tasks.filter(({ deployment, state }) => deployment === primary && state !== 'draining');
-  return Math.max(0, Math.min(desiredCount - own.length, most - tasks.length));
+  const maxTasks = Math.floor((desiredCount * (deploymentConfiguration.maximumPercent ?? 200)) / 100);
+  const primaryTasks = tasks.filter(({ deployment, state }) => deployment === primary && state !== 'draining');
+  return Math.max(0, Math.min(desiredCount - primaryTasks.length, maxTasks - tasks.length));
 };
 
 /** Whether the service has the desired number of tasks, all healthy and all in the PRIMARY deployment. */
-export const isSteady = ({ settings, primary, tasks }: Facts): boolean =>
+export const isSteady = ({ settings, primary, tasks }: SchedulerInput): boolean =>
   tasks.length === settings.desiredCount && tasks.every((task) => task.deployment === primary && isHealthy(task));
 
 /**

@@ -12,11 +12,11 @@ import type {
   UpdateServiceRequest,
   UpdateServiceResponse,
 } from '@aws-sdk/client-ecs';
-import { AwsError, type Call, causeOf, type Service } from '../../service.ts';
+import { AwsError, type Call, describeEffectCause, type Service } from '../../service.ts';
 import type { Scheduler } from './scheduler.ts';
-import type { Surroundings } from './tasks.ts';
+import type { EcsServiceContext } from './tasks.ts';
 import {
-  type Placed,
+  type ServiceLocation,
   serviceArn,
   taskDefinitionArn,
   toService,
@@ -24,20 +24,21 @@ import {
   toTaskDefinition,
 } from './views.ts';
 
-export interface Registered {
-  readonly at: Placed;
+export interface RegisteredService {
+  readonly at: ServiceLocation;
   readonly scheduler: Scheduler;
-  readonly note: Surroundings['note'];
+  readonly note: EcsServiceContext['note'];
 }
 
 /** The services of each cluster, by `clusterKey` and name. A cluster outlives its services. */
-export type Clusters = Map<string, Map<string, Registered>>;
+export type Clusters = Map<string, Map<string, RegisteredService>>;
 
 export const clusterKey = (region: string, cluster: string): string => `${region} ${cluster}`;
 
-export const operationsOf = (clusters: Clusters): Service['operations'] => ({
-  DescribeServices: (request: DescribeServicesRequest, call: Call) => describe(clusters, request, call),
-  DescribeTaskDefinition: (request: DescribeTaskDefinitionRequest, call: Call) => definition(clusters, request, call),
+export const createEcsOperations = (clusters: Clusters): Service['operations'] => ({
+  DescribeServices: (request: DescribeServicesRequest, call: Call) => describeServices(clusters, request, call),
+  DescribeTaskDefinition: (request: DescribeTaskDefinitionRequest, call: Call) =>
+    describeTaskDefinition(clusters, request, call),
   ListClusters: (request: ListClustersRequest, call: Call) => listClusters(clusters, request, call),
   ListServices: (request: ListServicesRequest, call: Call) => listServices(clusters, request, call),
   ListServiceDeployments: (request: ListServiceDeploymentsRequest, call: Call) =>
@@ -46,22 +47,26 @@ export const operationsOf = (clusters: Clusters): Service['operations'] => ({
 });
 
 /** A missing service is listed under `failures` and does not fail the request. */
-const describe = (clusters: Clusters, request: DescribeServicesRequest, call: Call): DescribeServicesResponse => {
-  const names = (request.services ?? []).map(nameIn);
+const describeServices = (
+  clusters: Clusters,
+  request: DescribeServicesRequest,
+  call: Call,
+): DescribeServicesResponse => {
+  const names = (request.services ?? []).map(extractName);
   if (names.length < 1 || names.length > 10) throw invalid('services must have from 1 to 10 items.');
-  const services = servicesIn(clusters, request, call);
-  const place = { region: call.region, account: call.account, cluster: nameIn(request.cluster) };
+  const services = getClusterServices(clusters, request, call);
+  const location = { region: call.region, account: call.account, cluster: extractName(request.cluster) };
   return {
     services: names
       .flatMap((name) => services.get(name) ?? [])
       .map(({ at, scheduler }) => toService(at, scheduler.visibleState)),
     failures: names
       .filter((name) => !services.has(name))
-      .map((service) => ({ arn: serviceArn({ ...place, service }), reason: 'MISSING' })),
+      .map((service) => ({ arn: serviceArn({ ...location, service }), reason: 'MISSING' })),
   };
 };
 
-const definition = (
+const describeTaskDefinition = (
   clusters: Clusters,
   { taskDefinition }: DescribeTaskDefinitionRequest,
   { region }: Call,
@@ -71,7 +76,7 @@ const definition = (
     .flatMap(({ at, scheduler }) => [scheduler.state, scheduler.visibleState].map((state) => ({ at, state })))
     .find(
       ({ at, state }) =>
-        at.region === region && nameIn(taskDefinitionArn(at, state.settings)) === nameIn(taskDefinition),
+        at.region === region && extractName(taskDefinitionArn(at, state.settings)) === extractName(taskDefinition),
     );
   if (!found) throw new AwsError('ClientException', 'Unable to describe task definition.');
   return { taskDefinition: toTaskDefinition(found.at, found.state) };
@@ -82,63 +87,71 @@ const listClusters = (clusters: Clusters, request: ListClustersRequest, call: Ca
   const arns = [...clusters.keys()]
     .filter((key) => key.startsWith(prefix))
     .map((key) => `arn:aws:ecs:${call.region}:${call.account}:cluster/${key.slice(prefix.length)}`);
-  const { items: clusterArns, ...next } = pageOf(arns, request, 100);
+  const { items: clusterArns, ...next } = paginate(arns, request, 100);
   return { clusterArns, ...next };
 };
 
 const listServices = (clusters: Clusters, request: ListServicesRequest, call: Call): ListServicesResponse => {
-  const arns = [...servicesIn(clusters, request, call).values()].map(({ at }) => serviceArn(at));
-  const { items: serviceArns, ...next } = pageOf(arns, request, 10);
+  const arns = [...getClusterServices(clusters, request, call).values()].map(({ at }) => serviceArn(at));
+  const { items: serviceArns, ...next } = paginate(arns, request, 10);
   return { serviceArns, ...next };
 };
 
-const pageOf = <Item>(all: readonly Item[], { maxResults, nextToken = '0' }: ListClustersRequest, usual: number) => {
-  const size = maxResults ?? usual;
+const paginate = <Item>(
+  all: readonly Item[],
+  { maxResults, nextToken = '0' }: ListClustersRequest,
+  defaultSize: number,
+) => {
+  const size = maxResults ?? defaultSize;
   if (size < 1 || size > 100) throw invalid('maxResults must be from 1 to 100.');
   const end = Number(nextToken) + size;
   return { items: all.slice(Number(nextToken), end), ...(end < all.length && { nextToken: String(end) }) };
 };
 
 const listDeployments = (
-  { at, scheduler }: Registered,
+  { at, scheduler }: RegisteredService,
   { createdAt: { after, before } = {}, status, ...paging }: ListServiceDeploymentsRequest,
 ): ListServiceDeploymentsResponse => {
   const all = toServiceDeployments(at, scheduler.visibleState)
     .filter(({ createdAt = new Date(0) }) => (!after || createdAt > after) && (!before || createdAt < before))
     .filter((each) => !status || status.some((wanted) => wanted === each.status));
-  const { items: serviceDeployments, ...next } = pageOf(all, paging, 20);
+  const { items: serviceDeployments, ...next } = paginate(all, paging, 20);
   return { serviceDeployments, ...next };
 };
 
 const update = (
-  { at, scheduler, note }: Registered,
+  { at, scheduler, note }: RegisteredService,
   { cluster: _, service: __, forceNewDeployment, desiredCount, ...others }: UpdateServiceRequest,
   call: Call,
 ): UpdateServiceResponse => {
-  const [unplayed] = Object.keys(others);
-  if (unplayed) throw invalid(`The sandbox does not support changing ${unplayed}.`);
+  const [unsupported] = Object.keys(others);
+  if (unsupported) throw invalid(`The sandbox does not support changing ${unsupported}.`);
   const { controller } = scheduler.state.settings;
   if (forceNewDeployment && controller !== 'ECS')
     throw invalid(`Unable to force a new deployment on services with a ${controller} deployment controller.`);
   if (desiredCount !== undefined) scheduler.change({ desiredCount });
   const deployment = forceNewDeployment ? scheduler.deploy() : undefined;
-  note('ecs:UpdateService', { deployment, desiredCount, ...causeOf(call) });
+  note('ecs:UpdateService', { deployment, desiredCount, ...describeEffectCause(call) });
   return { service: toService(at, scheduler.state) };
 };
 
 const find = (clusters: Clusters, request: Pick<UpdateServiceRequest, 'cluster' | 'service'>, call: Call) => {
-  const found = servicesIn(clusters, request, call).get(nameIn(request.service));
+  const found = getClusterServices(clusters, request, call).get(extractName(request.service));
   if (!found) throw new AwsError('ServiceNotFoundException', 'Service not found.');
   return found;
 };
 
-const servicesIn = (clusters: Clusters, { cluster }: Pick<UpdateServiceRequest, 'cluster'>, { region }: Call) => {
-  const services = clusters.get(clusterKey(region, nameIn(cluster)));
+const getClusterServices = (
+  clusters: Clusters,
+  { cluster }: Pick<UpdateServiceRequest, 'cluster'>,
+  { region }: Call,
+) => {
+  const services = clusters.get(clusterKey(region, extractName(cluster)));
   if (!services) throw new AwsError('ClusterNotFoundException', 'Cluster not found.');
   return services;
 };
 
 /** Requests specify a name or an ARN. Only the cluster is optional. */
-const nameIn = (reference = 'default'): string => reference.slice(reference.lastIndexOf('/') + 1);
+const extractName = (reference = 'default'): string => reference.slice(reference.lastIndexOf('/') + 1);
 
 const invalid = (message: string): AwsError => new AwsError('InvalidParameterException', message);

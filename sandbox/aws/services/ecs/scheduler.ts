@@ -1,13 +1,13 @@
 import type { Deployment, Revision, Rollout, ServiceSettings, ServiceState, Task } from './model.ts';
 import { countToLaunch, failureThreshold, isSteady, tasksToStop } from './next-steps.ts';
-import { environmentOf, type Surroundings, Tasks } from './tasks.ts';
+import { type EcsServiceContext, resolveTaskSecrets, Tasks } from './tasks.ts';
 
 /** How often a new service checks whether its parameters exist. */
-const lookMs = 500;
+const parameterPollMs = 500;
 
 /** Keeps a service at its desired count and simulates its rolling deployments. */
 export class Scheduler {
-  readonly #context: Surroundings;
+  readonly #context: EcsServiceContext;
   readonly #tasks: Tasks;
   readonly #rollouts: Rollout[] = [];
   /** Past states, oldest first, for eventually consistent reads. */
@@ -22,10 +22,10 @@ export class Scheduler {
   /** Tasks are not launched until the parameters exist, for a while after a task fails, or after `stop`. */
   #launching: 'not-yet' | 'yes' | 'after-a-pause' | 'never-again' = 'not-yet';
 
-  constructor(around: Surroundings, settings: ServiceSettings) {
-    this.#context = around;
+  constructor(context: EcsServiceContext, settings: ServiceSettings) {
+    this.#context = context;
     this.#settings = settings;
-    this.#tasks = new Tasks(around, {
+    this.#tasks = new Tasks(context, {
       settings: () => this.#settings,
       onChange: (task, change) => this.#onChange(task, change),
     });
@@ -43,8 +43,8 @@ export class Scheduler {
 
   /** The state that a read currently returns. */
   get visibleState(): ServiceState {
-    const seenUpTo = this.#context.now() - this.#context.delays.readLag;
-    return (this.#states.findLast(({ at }) => at <= seenUpTo) ?? this.#states[0])?.state ?? this.state;
+    const visibleUntil = this.#context.now() - this.#context.delays.readLag;
+    return (this.#states.findLast(({ at }) => at <= visibleUntil) ?? this.#states[0])?.state ?? this.state;
   }
 
   /** Starts a deployment, superseding any that is in progress. Returns its id. */
@@ -100,8 +100,8 @@ export class Scheduler {
 
   #awaitParameters(): void {
     if (this.#launching !== 'not-yet') return;
-    if (!environmentOf(this.#settings.secrets, this.#context.parameter))
-      return void this.#context.later(lookMs, () => this.#awaitParameters());
+    if (!resolveTaskSecrets(this.#settings.secrets, this.#context.parameter))
+      return void this.#context.later(parameterPollMs, () => this.#awaitParameters());
     this.#launching = 'yes';
     this.#step();
   }
@@ -131,14 +131,14 @@ export class Scheduler {
 
   #step(): void {
     const { id, rolloutState } = this.#primary;
-    const facts = () => ({ settings: this.#settings, primary: id, tasks: this.#tasks.all });
-    if (rolloutState !== 'FAILED') for (const task of tasksToStop(facts())) this.#tasks.retire(task);
+    const getInput = () => ({ settings: this.#settings, primary: id, tasks: this.#tasks.all });
+    if (rolloutState !== 'FAILED') for (const task of tasksToStop(getInput())) this.#tasks.retire(task);
     if (rolloutState !== 'FAILED' && this.#launching === 'yes')
-      for (let left = countToLaunch(facts()); left > 0; left--) this.#tasks.launch(id);
+      for (let left = countToLaunch(getInput()); left > 0; left--) this.#tasks.launch(id);
     this.#replaced = this.#replaced.filter((old) => this.#tasks.all.some(({ deployment }) => deployment === old.id));
-    if (rolloutState === 'IN_PROGRESS' && isSteady(facts())) this.#complete();
+    if (rolloutState === 'IN_PROGRESS' && isSteady(getInput())) this.#complete();
     this.#states.push({ at: this.#context.now(), state: this.state });
-    if (this.#states.length > statesKept) this.#states.shift();
+    if (this.#states.length > maxStoredStates) this.#states.shift();
   }
 
   #complete(): void {
@@ -169,4 +169,4 @@ export class Scheduler {
 }
 
 /** A read that lags by more than this many states returns the oldest one. */
-const statesKept = 200;
+const maxStoredStates = 200;

@@ -1,7 +1,7 @@
 import type { EcsDelays, Environment, ServiceRef, ServiceSettings, Task } from './model.ts';
 
 /** The Regional dependencies of a service's tasks and scheduler. */
-export interface Surroundings {
+export interface EcsServiceContext {
   readonly ref: ServiceRef;
   readonly delays: EcsDelays;
   readonly now: () => number;
@@ -23,13 +23,13 @@ interface Owner {
 
 /** Manages a service's tasks from launch until they stop. */
 export class Tasks {
-  readonly #context: Surroundings;
+  readonly #context: EcsServiceContext;
   readonly #owner: Owner;
   /** Maps each task to the function that stops its workload. */
   readonly #tasks = new Map<Task, () => void | Promise<void>>();
 
-  constructor(around: Surroundings, owner: Owner) {
-    this.#context = around;
+  constructor(context: EcsServiceContext, owner: Owner) {
+    this.#context = context;
     this.#owner = owner;
   }
 
@@ -63,7 +63,7 @@ export class Tasks {
     if (!this.#tasks.has(task)) return;
     const { ref, delays, later, note, parameter } = this.#context;
     const { secrets, environment: plain, runTask } = this.#owner.settings();
-    const pulled = environmentOf(secrets, parameter);
+    const pulled = resolveTaskSecrets(secrets, parameter);
     if (!pulled) return void this.#fail(task, 'ResourceInitializationError: unable to pull secrets');
     const environment = { ...plain, ...pulled };
     Object.assign(task, { state: 'running', environment });
@@ -100,9 +100,9 @@ export class Tasks {
 }
 
 /** Resolves the variables for a task that is starting. Undefined if any of the parameters does not exist. */
-export const environmentOf = (
+export const resolveTaskSecrets = (
   secrets: ServiceSettings['secrets'],
-  parameter: Surroundings['parameter'],
+  parameter: EcsServiceContext['parameter'],
 ): Environment | undefined => {
   const environment: Record<string, string> = {};
   for (const [name, reference] of Object.entries(secrets)) {

@@ -4,65 +4,71 @@ import type { Revision, ServiceRef, ServiceState, Task } from './model.ts';
 
 /** Converts a service's state to API responses. */
 
-export type Placed = ServiceRef & { readonly account: string };
+export type ServiceLocation = ServiceRef & { readonly account: string };
 
-const arnOf = ({ region, account }: Placed, resource: string): string => `arn:aws:ecs:${region}:${account}:${resource}`;
+const buildArn = ({ region, account }: ServiceLocation, resource: string): string =>
+  `arn:aws:ecs:${region}:${account}:${resource}`;
 
-export const serviceArn = (at: Placed): string => arnOf(at, `service/${at.cluster}/${at.service}`);
+export const serviceArn = (location: ServiceLocation): string =>
+  buildArn(location, `service/${location.cluster}/${location.service}`);
 
 /** Callers rely on revisions being immutable, so the revision number is derived from the contents. */
-const revisionOf = ({ image, secrets, environment }: Revision): number =>
+const getRevisionNumber = ({ image, secrets, environment }: Revision): number =>
   crc32(JSON.stringify([image, secrets, environment])) >>> 8;
 
 /** Each service has its own task definition family. */
-export const taskDefinitionArn = (at: Placed, settings: ServiceState['settings']): string =>
-  arnOf(at, `task-definition/${at.cluster}-${at.service}:${revisionOf(settings)}`);
+export const taskDefinitionArn = (location: ServiceLocation, settings: ServiceState['settings']): string =>
+  buildArn(location, `task-definition/${location.cluster}-${location.service}:${getRevisionNumber(settings)}`);
 
-export const toService = (at: Placed, state: ServiceState): Service => {
+export const toService = (location: ServiceLocation, state: ServiceState): Service => {
   const { desiredCount, controller, schedulingStrategy, deploymentConfiguration } = state.settings;
   return {
-    serviceArn: serviceArn(at),
-    serviceName: at.service,
-    clusterArn: arnOf(at, `cluster/${at.cluster}`),
+    serviceArn: serviceArn(location),
+    serviceName: location.service,
+    clusterArn: buildArn(location, `cluster/${location.cluster}`),
     status: 'ACTIVE',
     desiredCount,
-    ...countsOf(state.tasks),
+    ...countTasks(state.tasks),
     schedulingStrategy,
     deploymentController: { type: controller },
     deploymentConfiguration,
-    taskDefinition: taskDefinitionArn(at, state.settings),
+    taskDefinition: taskDefinitionArn(location, state.settings),
     // Other controllers use task sets instead of deployments.
-    ...(controller === 'ECS' && { deployments: toDeployments(at, state) }),
+    ...(controller === 'ECS' && { deployments: toDeployments(location, state) }),
   };
 };
 
-const toDeployments = (at: Placed, { deployments, tasks, settings }: ServiceState): Service['deployments'] =>
+const toDeployments = (
+  location: ServiceLocation,
+  { deployments, tasks, settings }: ServiceState,
+): Service['deployments'] =>
   deployments.map(({ createdAt, ...deployment }, index) => {
-    const own = tasks.filter((task) => task.deployment === deployment.id);
+    const deploymentTasks = tasks.filter((task) => task.deployment === deployment.id);
     return {
       ...deployment,
       status: index === 0 ? 'PRIMARY' : deployment.rolloutState === 'FAILED' ? 'DRAINING' : 'ACTIVE',
-      taskDefinition: taskDefinitionArn(at, settings),
+      taskDefinition: taskDefinitionArn(location, settings),
       createdAt: new Date(createdAt),
-      desiredCount: index === 0 ? settings.desiredCount : own.filter(({ state }) => state !== 'draining').length,
-      ...countsOf(own),
+      desiredCount:
+        index === 0 ? settings.desiredCount : deploymentTasks.filter(({ state }) => state !== 'draining').length,
+      ...countTasks(deploymentTasks),
     };
   });
 
 /** A draining task is DEACTIVATING, so it is in neither count even though it is still running. */
-const countsOf = (tasks: readonly Task[]) => ({
+const countTasks = (tasks: readonly Task[]) => ({
   runningCount: tasks.filter(({ state }) => state === 'running' || state === 'healthy').length,
   pendingCount: tasks.filter(({ state }) => state === 'pending').length,
 });
 
-export const toTaskDefinition = (at: Placed, { settings }: ServiceState): TaskDefinition => ({
-  taskDefinitionArn: taskDefinitionArn(at, settings),
-  family: `${at.cluster}-${at.service}`,
-  revision: revisionOf(settings),
+export const toTaskDefinition = (location: ServiceLocation, { settings }: ServiceState): TaskDefinition => ({
+  taskDefinitionArn: taskDefinitionArn(location, settings),
+  family: `${location.cluster}-${location.service}`,
+  revision: getRevisionNumber(settings),
   status: 'ACTIVE',
   containerDefinitions: [
     {
-      name: at.service,
+      name: location.service,
       image: settings.image,
       secrets: Object.entries(settings.secrets).map(([name, valueFrom]) => ({ name, valueFrom })),
       environment: Object.entries(settings.environment).map(([name, value]) => ({ name, value })),
@@ -70,14 +76,14 @@ export const toTaskDefinition = (at: Placed, { settings }: ServiceState): TaskDe
   ],
 });
 
-export const toServiceDeployments = (at: Placed, { rollouts }: ServiceState): ServiceDeploymentBrief[] =>
+export const toServiceDeployments = (location: ServiceLocation, { rollouts }: ServiceState): ServiceDeploymentBrief[] =>
   rollouts.map(({ deployment, createdAt, finishedAt, status }) => {
-    const path = `${at.cluster}/${at.service}/${deployment.replace('ecs-svc/', '')}`;
+    const path = `${location.cluster}/${location.service}/${deployment.replace('ecs-svc/', '')}`;
     return {
-      serviceDeploymentArn: arnOf(at, `service-deployment/${path}`),
-      serviceArn: serviceArn(at),
-      clusterArn: arnOf(at, `cluster/${at.cluster}`),
-      targetServiceRevisionArn: arnOf(at, `service-revision/${path}`),
+      serviceDeploymentArn: buildArn(location, `service-deployment/${path}`),
+      serviceArn: serviceArn(location),
+      clusterArn: buildArn(location, `cluster/${location.cluster}`),
+      targetServiceRevisionArn: buildArn(location, `service-revision/${path}`),
       createdAt: new Date(createdAt),
       startedAt: new Date(createdAt),
       ...(finishedAt !== undefined && { finishedAt: new Date(finishedAt) }),

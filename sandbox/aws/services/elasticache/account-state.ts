@@ -1,12 +1,12 @@
 import type { Event } from '@aws-sdk/client-elasticache';
-import type { Content } from '../s3.ts';
+import type { ObjectContent } from '../s3.ts';
+import { elasticacheErrors } from './errors.ts';
 import type { GlobalDatastore } from './global-datastore.ts';
-import type { ClusterRef, ClusterSpec, Core, Group, Member } from './model.ts';
-import { refusals } from './refusals.ts';
+import type { ClusterRef, ClusterSpec, Group, Member, ModelContext } from './model.ts';
 
 /** All of the account's ElastiCache resources, in all Regions. */
 export interface AccountState {
-  readonly core: Core;
+  readonly core: ModelContext;
   readonly clusters: ClusterSpec[];
   /** Only has entries for clusters that are in one of these states. */
   readonly conditions: Map<ClusterSpec, Condition>;
@@ -27,7 +27,7 @@ export interface Snapshot {
   readonly takenAt: number;
   status: 'creating' | 'available' | 'exporting' | 'failed' | 'deleted';
   /** One entry per shard. */
-  contents: readonly Content[];
+  contents: readonly ObjectContent[];
 }
 
 /** Finds a cluster of any kind. In the sandbox, cluster ids are unique within a Region. */
@@ -35,20 +35,23 @@ export const findCluster = ({ clusters }: AccountState, region: string, id: stri
   clusters.find((cluster) => cluster.region === region && cluster.id === id);
 
 /** Each ElastiCache operation applies to only one kind of cluster. Undefined means replication groups. */
-export const clustersOfKind = ({ clusters }: AccountState, kind: ClusterSpec['kind'], region: string): ClusterSpec[] =>
-  clusters.filter((cluster) => cluster.region === region && cluster.kind === kind);
+export const listClustersByKind = (
+  { clusters }: AccountState,
+  kind: ClusterSpec['kind'],
+  region: string,
+): ClusterSpec[] => clusters.filter((cluster) => cluster.region === region && cluster.kind === kind);
 
-export const findOfKind = (
+export const findClusterByKind = (
   state: AccountState,
   kind: ClusterSpec['kind'],
   { region, id }: ClusterRef,
-): ClusterSpec | undefined => clustersOfKind(state, kind, region).find((cluster) => cluster.id === id);
+): ClusterSpec | undefined => listClustersByKind(state, kind, region).find((cluster) => cluster.id === id);
 
 export const findGroup = (state: AccountState, region: string, id: string): ClusterSpec | undefined =>
-  findOfKind(state, undefined, { region, id });
+  findClusterByKind(state, undefined, { region, id });
 
 /** Lists the clusters whose nodes are visible in the ElastiCache API. */
-export const nodeBased = ({ clusters }: AccountState, region: string): ClusterSpec[] =>
+export const listNodeBasedClusters = ({ clusters }: AccountState, region: string): ClusterSpec[] =>
   clusters.filter((cluster) => cluster.region === region && cluster.kind !== 'serverless');
 
 /** Lists the Global Datastores that are visible in a Region, each with that Region's view of its state. */
@@ -67,12 +70,12 @@ export const visibleGroup = (
   id: string,
 ): { datastore: GlobalDatastore; view: Group } => {
   const found = visibleGroups(state, region).find(({ view }) => view.id === id);
-  if (!found) throw refusals.groupNotFound(id);
+  if (!found) throw elasticacheErrors.groupNotFound(id);
   return found;
 };
 
 /** Finds the Global Datastore that a cluster belongs to, according to the cluster's Region. */
-export const membershipOf = (
+export const findMembership = (
   state: AccountState,
   { region, id }: ClusterSpec,
 ): { view: Group; member: Member } | undefined => {

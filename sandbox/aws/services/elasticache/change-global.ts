@@ -5,10 +5,10 @@ import type {
 } from '@aws-sdk/client-elasticache';
 import type { Call } from '../../service.ts';
 import { type AccountState, visibleGroup } from './account-state.ts';
-import { shownGroup } from './describe-global.ts';
-import type { Core, Group, Member } from './model.ts';
+import { toGlobalReplicationGroup } from './describe-global.ts';
+import { elasticacheErrors, required } from './errors.ts';
+import type { Group, Member, ModelContext } from './model.ts';
 import { startPromotion } from './promotion.ts';
-import { refusals, required } from './refusals.ts';
 import { startSeparation } from './topology.ts';
 
 /** PrimaryRegion and PrimaryReplicationGroupId specify the member to promote. */
@@ -22,24 +22,25 @@ export const failoverGlobalReplicationGroup =
       required(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
     );
     const region = required(input.PrimaryRegion, 'PrimaryRegion');
-    const target = memberOf(view, region, required(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'));
+    const target = getMember(view, region, required(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'));
     // The user guide allows a promotion while another change is in progress. A change that has swapped the roles must
     // settle first.
     const isSettling = datastore.settlingFrom !== undefined && view.version >= datastore.settlingFrom;
     if (isSettling || (view.status !== 'available' && view.status !== 'modifying')) throw notAvailable(view);
     if (target.status !== 'associated')
-      throw refusals.groupState(
+      throw elasticacheErrors.groupState(
         `Replication group ${target.id} is ${target.status} in Global Replication Group ${view.id}.`,
       );
     if (target.role === 'PRIMARY') {
-      if (core.behaviour.failoverToPrimary === 'noop') return { GlobalReplicationGroup: shownGroup(core, view, true) };
-      throw refusals.value(
+      if (core.behaviour.failoverToPrimary === 'noop')
+        return { GlobalReplicationGroup: toGlobalReplicationGroup(core, view, true) };
+      throw elasticacheErrors.value(
         `Replication group ${target.id} is already the primary of Global Replication Group ${view.id}.`,
       );
     }
-    refuseWhilePrimaryDark(core, view, { call, setting: core.behaviour.failoverWhilePrimaryDark });
+    rejectIfPrimaryUnreachable(core, view, { call, setting: core.behaviour.failoverWhilePrimaryDark });
     startPromotion(datastore, target, call);
-    return { GlobalReplicationGroup: shownGroup(core, datastore.group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, datastore.group, true) };
   };
 
 /**
@@ -55,39 +56,41 @@ export const disassociateGlobalReplicationGroup =
       required(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
     );
     const id = required(input.ReplicationGroupId, 'ReplicationGroupId');
-    const member = memberOf(view, required(input.ReplicationGroupRegion, 'ReplicationGroupRegion'), id);
+    const member = getMember(view, required(input.ReplicationGroupRegion, 'ReplicationGroupRegion'), id);
     if (member.role === 'PRIMARY')
-      throw refusals.value(
+      throw elasticacheErrors.value(
         `Replication group ${id} is the primary of Global Replication Group ${view.id} and cannot be disassociated.`,
       );
     const allowed = view.status === 'modifying' && core.behaviour.disassociateWhileModifying === 'allowed';
     if (view.status !== 'available' && !allowed) throw notAvailable(view);
     if (member.status !== 'associated')
-      throw refusals.groupState(`Replication group ${id} is ${member.status} in Global Replication Group ${view.id}.`);
-    refuseWhilePrimaryDark(core, view, { call, setting: core.behaviour.disassociateWhilePrimaryDark });
+      throw elasticacheErrors.groupState(
+        `Replication group ${id} is ${member.status} in Global Replication Group ${view.id}.`,
+      );
+    rejectIfPrimaryUnreachable(core, view, { call, setting: core.behaviour.disassociateWhilePrimaryDark });
     startSeparation(datastore, member, call);
-    return { GlobalReplicationGroup: shownGroup(core, datastore.group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, datastore.group, true) };
   };
 
-const memberOf = (view: Group, region: string, id: string): Member => {
+const getMember = (view: Group, region: string, id: string): Member => {
   const member = view.members.find((each) => each.region === region && each.id === id);
   if (member) return member;
-  throw refusals.value(
+  throw elasticacheErrors.value(
     `Replication group ${id} in ${region} is not associated with Global Replication Group ${view.id}.`,
   );
 };
 
 const notAvailable = ({ id, status }: Group): Error =>
-  refusals.groupState(`Global Replication Group ${id} is in ${status} state. Request rejected.`);
+  elasticacheErrors.groupState(`Global Replication Group ${id} is in ${status} state. Request rejected.`);
 
-const refuseWhilePrimaryDark = (
-  { network }: Core,
+const rejectIfPrimaryUnreachable = (
+  { network }: ModelContext,
   view: Group,
   { call, setting }: { call: Call; setting: 'succeeds' | 'sticks' | 'refused' },
 ): void => {
   const primary = view.members.find(({ role }) => role === 'PRIMARY');
   if (setting !== 'refused' || !primary || network.reaches(call.region, primary.region)) return;
-  throw refusals.groupState(
+  throw elasticacheErrors.groupState(
     `The primary cluster of Global Replication Group ${view.id} is not available. Request rejected.`,
   );
 };

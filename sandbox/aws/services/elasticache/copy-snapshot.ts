@@ -1,19 +1,20 @@
 import type { CopySnapshotMessage, CreateSnapshotResult } from '@aws-sdk/client-elasticache';
 import type { Call } from '../../service.ts';
-import type { Content } from '../s3.ts';
+import type { ObjectContent } from '../s3.ts';
 import type { AccountState, Snapshot } from './account-state.ts';
-import { laterIn } from './later.ts';
-import type { Core } from './model.ts';
-import { refusals, required } from './refusals.ts';
-import { findSnapshot, shownSnapshot } from './snapshots.ts';
+import { elasticacheErrors, required } from './errors.ts';
+import type { ModelContext } from './model.ts';
+import { scheduleInRegion } from './scheduling.ts';
+import { findSnapshot, toApiSnapshot } from './snapshots.ts';
 
 /** The service principal that writes and reads backup files. The bucket policy must allow it. */
-export const principalOf = (region: string): string => `${region}.elasticache-snapshot.amazonaws.com`;
+export const getSnapshotPrincipal = (region: string): string => `${region}.elasticache-snapshot.amazonaws.com`;
 
 /**
  * The object key for a shard: "ElastiCache adds an instance identifier and `.rdb`" (user guide, "Exporting a backup").
  */
-export const keyOf = (name: string, index: number): string => `${name}-${String(index + 1).padStart(4, '0')}.rdb`;
+export const buildShardFileKey = (name: string, index: number): string =>
+  `${name}-${String(index + 1).padStart(4, '0')}.rdb`;
 
 /**
  * Exports a snapshot to S3. AWS does not document the snapshot's status during the export. Copies within ElastiCache
@@ -26,18 +27,19 @@ export const copySnapshot =
     const snapshot = findSnapshot(state, call.region, required(input.SourceSnapshotName, 'SourceSnapshotName'));
     const name = required(input.TargetSnapshotName, 'TargetSnapshotName');
     const bucket = input.TargetBucket;
-    if (!bucket) throw refusals.value('The sandbox only copies snapshots to S3: TargetBucket is missing.');
-    if (name.length > 1000) throw refusals.value('The TargetSnapshotName must have between 1 and 1,000 characters.');
+    if (!bucket) throw elasticacheErrors.value('The sandbox only copies snapshots to S3: TargetBucket is missing.');
+    if (name.length > 1000)
+      throw elasticacheErrors.value('The TargetSnapshotName must have between 1 and 1,000 characters.');
     if (snapshot.status !== 'available')
-      throw refusals.snapshotState(`Snapshot ${snapshot.name} is in ${snapshot.status} state.`);
-    const files = snapshot.contents.map((content, index) => ({ content, key: keyOf(name, index) }));
+      throw elasticacheErrors.snapshotState(`Snapshot ${snapshot.name} is in ${snapshot.status} state.`);
+    const files = snapshot.contents.map((content, index) => ({ content, key: buildShardFileKey(name, index) }));
     startExport(core, { snapshot, bucket, files, gapMs: 0, call });
-    return { Snapshot: { ...shownSnapshot(state, snapshot), SnapshotName: name } };
+    return { Snapshot: { ...toApiSnapshot(state, snapshot), SnapshotName: name } };
   };
 
 export interface ExportedFile {
   readonly key: string;
-  readonly content: Content;
+  readonly content: ObjectContent;
 }
 
 interface Export {
@@ -50,14 +52,14 @@ interface Export {
 }
 
 /** The snapshot is `exporting` until its last file is written. Changes nothing if the bucket fails validation. */
-export const startExport = (core: Core, { snapshot, bucket, files, gapMs, call }: Export): void => {
+export const startExport = (core: ModelContext, { snapshot, bucket, files, gapMs, call }: Export): void => {
   const { region } = call;
   for (const { key } of files) checkTarget(core, { bucket, key }, call);
   const write = ([file, ...rest]: readonly ExportedFile[]): void => {
     if (file) core.s3.write({ bucket, key: file.key }, file.content);
     if (rest.length === 0) end();
     else if (gapMs === 0) write(rest);
-    else laterIn(core, { region, ms: gapMs }, () => write(rest));
+    else scheduleInRegion(core, { region, ms: gapMs }, () => write(rest));
   };
   const end = (): void => {
     snapshot.status = 'available';
@@ -65,26 +67,29 @@ export const startExport = (core: Core, { snapshot, bucket, files, gapMs, call }
     core.history.append({ kind: 'effect', region, name: 'elasticache:exported', detail });
   };
   snapshot.status = 'exporting';
-  laterIn(core, { region, ms: core.delays.exportSnapshot }, () => write(files));
+  scheduleInRegion(core, { region, ms: core.delays.exportSnapshot }, () => write(files));
 };
 
 /** The actions that the bucket policy must allow, keyed by the permission that ElastiCache reports as missing. */
-const needed: Readonly<Record<string, readonly string[]>> = {
+const requiredActions: Readonly<Record<string, readonly string[]>> = {
   READ: ['s3:ListBucket', 's3:GetObject'],
   WRITE: ['s3:PutObject', 's3:ListMultipartUploadParts', 's3:ListBucketMultipartUploads'],
   READ_ACP: ['s3:GetBucketAcl'],
 };
 
 /** Errors are worded as in https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CopySnapshot.html */
-const checkTarget = ({ s3 }: Core, place: { bucket: string; key: string }, { region }: Call): void => {
-  const { bucket, key } = place;
-  const home = s3.regionOf(bucket);
-  if (home === undefined) throw refusals.value(`The S3 bucket ${bucket} does not exist.`);
-  if (home !== region) throw refusals.value(`The S3 bucket ${bucket} is outside of the region.`);
-  for (const [permission, actions] of Object.entries(needed)) {
-    const refused = s3.refused(place, principalOf(region), actions);
-    if (refused.length > 0)
-      throw refusals.value(`ElastiCache has not been granted ${permission} permissions ${refused} on the S3 Bucket.`);
+const checkTarget = ({ s3 }: ModelContext, location: { bucket: string; key: string }, { region }: Call): void => {
+  const { bucket, key } = location;
+  const bucketRegion = s3.regionOf(bucket);
+  if (bucketRegion === undefined) throw elasticacheErrors.value(`The S3 bucket ${bucket} does not exist.`);
+  if (bucketRegion !== region) throw elasticacheErrors.value(`The S3 bucket ${bucket} is outside of the region.`);
+  for (const [permission, actions] of Object.entries(requiredActions)) {
+    const deniedActions = s3.refused(location, getSnapshotPrincipal(region), actions);
+    if (deniedActions.length > 0)
+      throw elasticacheErrors.value(
+        `ElastiCache has not been granted ${permission} permissions ${deniedActions} on the S3 Bucket.`,
+      );
   }
-  if (s3.read(place)) throw refusals.value(`The S3 bucket ${bucket} already contains an object with key ${key}.`);
+  if (s3.read(location))
+    throw elasticacheErrors.value(`The S3 bucket ${bucket} already contains an object with key ${key}.`);
 };

@@ -1,17 +1,17 @@
 import type { CreateReplicationGroupMessage, CreateReplicationGroupResult } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call } from '../../service.ts';
-import type { Content } from '../s3.ts';
+import type { ObjectContent } from '../s3.ts';
 import { type AccountState, type Condition, findCluster, findGroup } from './account-state.ts';
-import { orderOf } from './cluster-order.ts';
-import { principalOf } from './copy-snapshot.ts';
-import { shownCluster } from './describe-clusters.ts';
-import { noteFailure } from './events.ts';
-import { laterIn } from './later.ts';
-import type { Core, NewCluster } from './model.ts';
+import { getSnapshotPrincipal } from './copy-snapshot.ts';
+import { parseCreateRequest } from './create-request.ts';
+import { toReplicationGroup } from './describe-clusters.ts';
+import { elasticacheErrors, identifier, required } from './errors.ts';
+import { recordCreationFailure } from './events.ts';
+import type { ModelContext, NewCluster } from './model.ts';
 import { endpointNames } from './names.ts';
-import { refuseFlaws } from './prerequisites.ts';
-import { identifier, refusals, required } from './refusals.ts';
-import { tagsAndLogsOf } from './tags-and-logs.ts';
+import { rejectUnusableResources } from './prerequisites.ts';
+import { scheduleInRegion } from './scheduling.ts';
+import { parseTagsAndLogs } from './tags-and-logs.ts';
 
 /**
  * The cluster goes from `creating` to either `available`, seeded from the files, or `create-failed`. It is not part of
@@ -23,30 +23,30 @@ export const createReplicationGroup =
     const { core } = state;
     const id = identifier(required(input.ReplicationGroupId, 'ReplicationGroupId'), 'ReplicationGroupId');
     required(input.ReplicationGroupDescription, 'ReplicationGroupDescription');
-    refuseForNow(core);
-    if (findGroup(state, call.region, id)) throw refusals.clusterExists(id);
-    const cluster = { ...orderOf(input), ...tagsAndLogsOf(core, input), id, region: call.region };
-    refuseFlaws(core, input);
-    const contents = (input.SnapshotArns ?? []).map((arn) => fileAt(core, arn, call));
+    rejectIfCreationDeferred(core);
+    if (findGroup(state, call.region, id)) throw elasticacheErrors.clusterExists(id);
+    const cluster = { ...parseCreateRequest(input), ...parseTagsAndLogs(core, input), id, region: call.region };
+    rejectUnusableResources(core, input);
+    const contents = (input.SnapshotArns ?? []).map((arn) => readSeedFile(core, arn, call));
     if (core.behaviour.soldOut.includes(cluster.nodeType ?? ''))
       throw new AwsError(
         'InsufficientCacheClusterCapacity',
         `The requested cache node type ${cluster.nodeType} is not available in ${call.region}.`,
       );
     startCreation(state, { cluster, contents });
-    return { ReplicationGroup: shownCluster(state, cluster) };
+    return { ReplicationGroup: toReplicationGroup(state, cluster) };
   };
 
 /** Simulates `Behaviour.deferredCreations`. */
-export const refuseForNow = ({ behaviour }: Core): void => {
+export const rejectIfCreationDeferred = ({ behaviour }: ModelContext): void => {
   if (behaviour.deferredCreations <= 0) return;
   behaviour.deferredCreations -= 1;
-  throw refusals.tryAgain();
+  throw elasticacheErrors.tryAgain();
 };
 
 interface Creation {
   readonly cluster: NewCluster;
-  readonly contents: readonly Content[];
+  readonly contents: readonly ObjectContent[];
   /** Forces `create-failed`, regardless of `Behaviour.creation`. */
   readonly fails?: boolean;
 }
@@ -55,19 +55,23 @@ export const startCreation = (state: AccountState, creation: Creation): void => 
   const { core, clusters, conditions } = state;
   const { cluster } = creation;
   if (findCluster(state, cluster.region, cluster.id))
-    throw refusals.value(`In the sandbox, caches of different kinds cannot share the id ${cluster.id}.`);
+    throw elasticacheErrors.value(`In the sandbox, caches of different kinds cannot share the id ${cluster.id}.`);
   clusters.push(cluster);
   conditions.set(cluster, 'creating');
-  laterIn(core, { region: cluster.region, ms: core.delays.createCluster }, () => void make(state, creation));
+  scheduleInRegion(
+    core,
+    { region: cluster.region, ms: core.delays.createCluster },
+    () => void finishCreation(state, creation),
+  );
 };
 
-const make = async (state: AccountState, { cluster, contents, fails }: Creation): Promise<void> => {
+const finishCreation = async (state: AccountState, { cluster, contents, fails }: Creation): Promise<void> => {
   const { core, conditions } = state;
-  const end = (condition: Condition | undefined, more: object = {}): void => {
+  const end = (condition: Condition | undefined, extra: object = {}): void => {
     if (condition) conditions.set(cluster, condition);
     else conditions.delete(cluster);
-    if (condition) noteFailure(state, cluster, condition);
-    const detail = { cluster: cluster.id, status: condition ?? 'available', ...more };
+    if (condition) recordCreationFailure(state, cluster, condition);
+    const detail = { cluster: cluster.id, status: condition ?? 'available', ...extra };
     core.history.append({ kind: 'effect', region: cluster.region, name: 'elasticache:created', detail });
   };
   const creation = fails ? 'create-failed' : core.behaviour.creation;
@@ -88,15 +92,21 @@ const make = async (state: AccountState, { cluster, contents, fails }: Creation)
  * "The file must be in the same Region, and ElastiCache must be granted read access" (user guide "Seeding a new
  * cluster").
  */
-export const fileAt = ({ s3 }: Core, arn: string, { region }: Call): Content => {
+export const readSeedFile = ({ s3 }: ModelContext, arn: string, { region }: Call): ObjectContent => {
   const [, bucket = '', key = ''] = /^arn:aws:s3:::([^/,]+)\/([^,]+)$/.exec(arn) ?? [];
-  if (key === '') throw refusals.value(`${arn} is not the ARN of an object in S3.`);
-  const place = { bucket, key };
-  if (s3.regionOf(bucket) !== region) throw refusals.value(`The S3 bucket ${bucket} is not in ${region}.`);
-  const refused = s3.refused(place, principalOf(region), ['s3:ListBucket', 's3:GetObject', 's3:GetBucketAcl']);
-  if (refused.length > 0)
-    throw refusals.value(`ElastiCache has not been granted READ permissions ${refused} on the S3 Bucket.`);
-  const content = s3.read(place);
-  if (!content) throw refusals.value(`The S3 object ${bucket}/${key} does not exist.`);
+  if (key === '') throw elasticacheErrors.value(`${arn} is not the ARN of an object in S3.`);
+  const location = { bucket, key };
+  if (s3.regionOf(bucket) !== region) throw elasticacheErrors.value(`The S3 bucket ${bucket} is not in ${region}.`);
+  const deniedActions = s3.refused(location, getSnapshotPrincipal(region), [
+    's3:ListBucket',
+    's3:GetObject',
+    's3:GetBucketAcl',
+  ]);
+  if (deniedActions.length > 0)
+    throw elasticacheErrors.value(
+      `ElastiCache has not been granted READ permissions ${deniedActions} on the S3 Bucket.`,
+    );
+  const content = s3.read(location);
+  if (!content) throw elasticacheErrors.value(`The S3 object ${bucket}/${key} does not exist.`);
   return content;
 };

@@ -1,18 +1,18 @@
 import type { CreateSnapshotMessage, CreateSnapshotResult } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call } from '../../service.ts';
-import { type AccountState, nodeBased, type Snapshot } from './account-state.ts';
-import { laterIn } from './later.ts';
+import { type AccountState, listNodeBasedClusters, type Snapshot } from './account-state.ts';
+import { elasticacheErrors, identifier, required } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
 import { endpointNames } from './names.ts';
-import { identifier, refusals, required } from './refusals.ts';
-import { liveSnapshots, shownSnapshot } from './snapshots.ts';
+import { scheduleInRegion } from './scheduling.ts';
+import { liveSnapshots, toApiSnapshot } from './snapshots.ts';
 
 /**
  * The number of manual backups allowed per 24 hours (user guide, "Backup constraints"), and the prefix of the error
  * codes.
  */
-const ofNode = { backups: 20, fault: 'Snapshot' };
-const ofServerless = { backups: 24, fault: 'ServerlessCacheSnapshot' };
+const nodeQuota = { backups: 20, fault: 'Snapshot' };
+const serverlessQuota = { backups: 24, fault: 'ServerlessCacheSnapshot' };
 const dayMs = 86_400_000;
 
 /**
@@ -23,31 +23,31 @@ export const createSnapshot =
   (state: AccountState) =>
   (input: CreateSnapshotMessage, call: Call): CreateSnapshotResult => {
     const name = identifier(required(input.SnapshotName, 'SnapshotName'), 'SnapshotName');
-    const { cluster, node } = sourceOf(state, input, call);
-    return { Snapshot: shownSnapshot(state, startManualSnapshot(state, { name, cluster, node, call })) };
+    const { cluster, node } = findSnapshotSource(state, input, call);
+    return { Snapshot: toApiSnapshot(state, startManualSnapshot(state, { name, cluster, node, call })) };
   };
 
-interface Order extends Pick<Snapshot, 'name' | 'cluster' | 'node'> {
+interface SnapshotRequest extends Pick<Snapshot, 'name' | 'cluster' | 'node'> {
   readonly call: Call;
   /** Called once the snapshot is `available`, or has failed. */
   readonly onEnd: () => void;
 }
 
-export const startManualSnapshot = (state: AccountState, order: Omit<Order, 'onEnd'>): Snapshot => {
-  const snapshot = startSnapshot(state, { ...order, onEnd: () => state.conditions.delete(order.cluster) });
-  state.conditions.set(order.cluster, 'snapshotting');
+export const startManualSnapshot = (state: AccountState, request: Omit<SnapshotRequest, 'onEnd'>): Snapshot => {
+  const snapshot = startSnapshot(state, { ...request, onEnd: () => state.conditions.delete(request.cluster) });
+  state.conditions.set(request.cluster, 'snapshotting');
   return snapshot;
 };
 
 /** Starts a manual or final snapshot. Changes nothing if ElastiCache rejects it. */
-export const startSnapshot = (state: AccountState, { name, cluster, node, call, onEnd }: Order): Snapshot => {
+export const startSnapshot = (state: AccountState, { name, cluster, node, call, onEnd }: SnapshotRequest): Snapshot => {
   const { core, snapshots } = state;
   const { region } = call;
   // AWS creates a grant for each backup (user guide, "At-Rest Encryption"), but does not document whose permissions it
   // uses.
   if (cluster.kmsKey !== undefined && !call.allows(cluster.kmsKey, 'kms:CreateGrant'))
-    throw refusals.value(`Access to the KMS key ${cluster.kmsKey} is denied.`);
-  const { backups, fault } = cluster.kind === 'serverless' ? ofServerless : ofNode;
+    throw elasticacheErrors.value(`Access to the KMS key ${cluster.kmsKey} is denied.`);
+  const { backups, fault } = cluster.kind === 'serverless' ? serverlessQuota : nodeQuota;
   if (liveSnapshots(state, region, cluster.kind).some((other) => other.name === name))
     throw new AwsError(`${fault}AlreadyExistsFault`, `Snapshot ${name} already exists.`);
   const now = core.clock.now();
@@ -58,21 +58,21 @@ export const startSnapshot = (state: AccountState, { name, cluster, node, call, 
     throw new AwsError(`${fault}QuotaExceededFault`, 'You have reached the maximum number of snapshots.');
   const snapshot: Snapshot = { name, region, cluster, node, takenAt: now, status: 'creating', contents: [] };
   snapshots.push(snapshot);
-  laterIn(core, { region, ms: 0 }, () => void take(state, snapshot, onEnd));
+  scheduleInRegion(core, { region, ms: 0 }, () => void takeSnapshot(state, snapshot, onEnd));
   return snapshot;
 };
 
-const take = async ({ core }: AccountState, snapshot: Snapshot, onEnd: () => void): Promise<void> => {
+const takeSnapshot = async ({ core }: AccountState, snapshot: Snapshot, onEnd: () => void): Promise<void> => {
   const { region, cluster, node, name } = snapshot;
-  const end = (status: Snapshot['status'], more: object = {}): void => {
+  const end = (status: Snapshot['status'], extra: object = {}): void => {
     snapshot.status = status;
     onEnd();
-    const detail = { snapshot: name, cluster: cluster.id, status, ...more };
+    const detail = { snapshot: name, cluster: cluster.id, status, ...extra };
     core.history.append({ kind: 'effect', region, name: 'elasticache:snapshot', detail });
   };
   try {
     snapshot.contents = await core.backing.dump(cluster, node);
-    laterIn(core, { region, ms: core.delays.snapshot }, () => end('available'));
+    scheduleInRegion(core, { region, ms: core.delays.snapshot }, () => end('available'));
   } catch (error) {
     end('failed', { reason: String(error) });
   }
@@ -82,23 +82,27 @@ const take = async ({ core }: AccountState, snapshot: Snapshot, onEnd: () => voi
  * A backup covers the whole cluster if cluster mode is enabled, and a single node otherwise (user guide, "Taking manual
  * backups").
  */
-const sourceOf = (
+const findSnapshotSource = (
   state: AccountState,
   { CacheClusterId, ReplicationGroupId }: CreateSnapshotMessage,
   { region }: Call,
 ): { cluster: ClusterSpec; node: string | undefined } => {
   if ((CacheClusterId === undefined) === (ReplicationGroupId === undefined))
-    throw refusals.combination('Exactly one of CacheClusterId and ReplicationGroupId must be given.');
-  const isSource = (one: ClusterSpec): boolean =>
-    (one.kind === undefined && one.id === ReplicationGroupId) ||
-    endpointNames(one).nodes.some(({ id }) => id === CacheClusterId);
-  const cluster = nodeBased(state, region).find(isSource);
+    throw elasticacheErrors.combination('Exactly one of CacheClusterId and ReplicationGroupId must be given.');
+  const isSource = (candidate: ClusterSpec): boolean =>
+    (candidate.kind === undefined && candidate.id === ReplicationGroupId) ||
+    endpointNames(candidate).nodes.some(({ id }) => id === CacheClusterId);
+  const cluster = listNodeBasedClusters(state, region).find(isSource);
   if (!cluster)
-    throw CacheClusterId ? refusals.nodeNotFound(CacheClusterId) : refusals.clusterNotFound(ReplicationGroupId ?? '');
+    throw CacheClusterId
+      ? elasticacheErrors.nodeNotFound(CacheClusterId)
+      : elasticacheErrors.clusterNotFound(ReplicationGroupId ?? '');
   if ((cluster.clusterEnabled ?? false) !== (CacheClusterId === undefined))
-    throw refusals.combination(`A backup of ${cluster.id} is taken of ${CacheClusterId ? 'the group' : 'one node'}.`);
+    throw elasticacheErrors.combination(
+      `A backup of ${cluster.id} is taken of ${CacheClusterId ? 'the group' : 'one node'}.`,
+    );
   const condition = state.conditions.get(cluster);
-  const refuse = CacheClusterId ? refusals.nodeState : refusals.clusterState;
-  if (condition) throw refuse(`${CacheClusterId ?? cluster.id} is not in available state: ${condition}.`);
+  const stateError = CacheClusterId ? elasticacheErrors.nodeState : elasticacheErrors.clusterState;
+  if (condition) throw stateError(`${CacheClusterId ?? cluster.id} is not in available state: ${condition}.`);
   return { cluster, node: CacheClusterId };
 };

@@ -5,42 +5,54 @@ import type {
   DeleteReplicationGroupResult,
 } from '@aws-sdk/client-elasticache';
 import type { AwsError, Call } from '../../service.ts';
-import { type AccountState, findGroup, membershipOf, nodeBased } from './account-state.ts';
+import { type AccountState, findGroup, findMembership, listNodeBasedClusters } from './account-state.ts';
 import { startSnapshot } from './create-snapshot.ts';
-import { shownCluster } from './describe-clusters.ts';
-import { shownNodes } from './describe-nodes.ts';
-import { laterIn } from './later.ts';
+import { toReplicationGroup } from './describe-clusters.ts';
+import { toCacheClusters } from './describe-nodes.ts';
+import { elasticacheErrors, identifier, required } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
 import { endpointNames } from './names.ts';
-import { identifier, refusals, required } from './refusals.ts';
+import { scheduleInRegion } from './scheduling.ts';
 
 export const deleteReplicationGroup =
   (state: AccountState) =>
   (input: DeleteReplicationGroupMessage, call: Call): DeleteReplicationGroupResult => {
     const id = required(input.ReplicationGroupId, 'ReplicationGroupId').toLowerCase();
     const cluster = findGroup(state, call.region, id);
-    if (!cluster) throw refusals.clusterNotFound(id);
-    if (input.RetainPrimaryCluster) throw refusals.value('The sandbox does not support RetainPrimaryCluster.');
-    if (membershipOf(state, cluster)) throw refusals.clusterState(`${id} is part of a Global Datastore.`);
-    startDeletion(state, { cluster, finalSnapshot: finalSnapshotOf(input), call, refuse: refusals.clusterState });
-    return { ReplicationGroup: shownCluster(state, cluster) };
+    if (!cluster) throw elasticacheErrors.clusterNotFound(id);
+    if (input.RetainPrimaryCluster) throw elasticacheErrors.value('The sandbox does not support RetainPrimaryCluster.');
+    if (findMembership(state, cluster)) throw elasticacheErrors.clusterState(`${id} is part of a Global Datastore.`);
+    startDeletion(state, {
+      cluster,
+      finalSnapshot: parseFinalSnapshotName(input),
+      call,
+      refuse: elasticacheErrors.clusterState,
+    });
+    return { ReplicationGroup: toReplicationGroup(state, cluster) };
   };
 
 export const deleteCacheCluster =
   (state: AccountState) =>
   (input: DeleteCacheClusterMessage, call: Call): DeleteCacheClusterResult => {
     const id = required(input.CacheClusterId, 'CacheClusterId').toLowerCase();
-    const cluster = nodeBased(state, call.region).find((one) =>
-      endpointNames(one).nodes.some((node) => node.id === id),
+    const cluster = listNodeBasedClusters(state, call.region).find((candidate) =>
+      endpointNames(candidate).nodes.some((node) => node.id === id),
     );
-    if (!cluster) throw refusals.nodeNotFound(id);
+    if (!cluster) throw elasticacheErrors.nodeNotFound(id);
     if (cluster.kind !== 'node')
-      throw refusals.nodeState(`The sandbox can only delete ${id} together with its replication group.`);
-    startDeletion(state, { cluster, finalSnapshot: finalSnapshotOf(input), call, refuse: refusals.nodeState });
-    return { CacheCluster: shownNodes(state, cluster, false)[0] };
+      throw elasticacheErrors.nodeState(`The sandbox can only delete ${id} together with its replication group.`);
+    startDeletion(state, {
+      cluster,
+      finalSnapshot: parseFinalSnapshotName(input),
+      call,
+      refuse: elasticacheErrors.nodeState,
+    });
+    return { CacheCluster: toCacheClusters(state, cluster, false)[0] };
   };
 
-const finalSnapshotOf = (input: Pick<DeleteCacheClusterMessage, 'FinalSnapshotIdentifier'>): string | undefined =>
+const parseFinalSnapshotName = (
+  input: Pick<DeleteCacheClusterMessage, 'FinalSnapshotIdentifier'>,
+): string | undefined =>
   input.FinalSnapshotIdentifier && identifier(input.FinalSnapshotIdentifier, 'FinalSnapshotIdentifier');
 
 interface Deletion {
@@ -59,11 +71,11 @@ interface Deletion {
 export const startDeletion = (state: AccountState, { cluster, finalSnapshot: name, call, refuse }: Deletion): void => {
   const { core, conditions } = state;
   const condition = conditions.get(cluster);
-  const what = cluster.kind === undefined ? 'Replication group' : 'Cache';
+  const resourceType = cluster.kind === undefined ? 'Replication group' : 'Cache';
   if (condition && (name || !condition.endsWith('failed')))
-    throw refuse(`${what} ${cluster.id} has status ${condition} which is not valid for deletion.`);
+    throw refuse(`${resourceType} ${cluster.id} has status ${condition} which is not valid for deletion.`);
   const removeLater = (): void =>
-    laterIn(core, { region: call.region, ms: core.delays.deleteCluster }, () => void remove(state, cluster));
+    scheduleInRegion(core, { region: call.region, ms: core.delays.deleteCluster }, () => void remove(state, cluster));
   const node = cluster.clusterEnabled ? undefined : endpointNames(cluster).nodes[0]?.id;
   if (name) startSnapshot(state, { name, cluster, node, call, onEnd: removeLater });
   else removeLater();

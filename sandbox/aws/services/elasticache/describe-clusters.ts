@@ -5,30 +5,30 @@ import type {
   ReplicationGroupMessage,
 } from '@aws-sdk/client-elasticache';
 import type { Call } from '../../service.ts';
-import { type AccountState, type Condition, clustersOfKind, findGroup, membershipOf } from './account-state.ts';
-import { page, slotsOf } from './describe-global.ts';
+import { type AccountState, type Condition, findGroup, findMembership, listClustersByKind } from './account-state.ts';
+import { getSlotRange, paginateByMarker } from './describe-global.ts';
+import { elasticacheErrors } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
 import { type EndpointNames, endpointNames, regionalArn } from './names.ts';
-import { refusals } from './refusals.ts';
 
-export const portOf = ({ port = 6379 }: ClusterSpec): number => port;
+export const getSpecPort = ({ port = 6379 }: ClusterSpec): number => port;
 
 export const describeReplicationGroups =
   (state: AccountState) =>
   (input: DescribeReplicationGroupsCommandInput, call: Call): ReplicationGroupMessage => {
     const id = input.ReplicationGroupId;
-    const one = id ? findGroup(state, call.region, id) : undefined;
-    if (id && !one) throw refusals.clusterNotFound(id);
-    const clusters = one ? [one] : clustersOfKind(state, undefined, call.region);
-    const { items, Marker } = page(clusters, input);
-    return { ...(Marker && { Marker }), ReplicationGroups: items.map((cluster) => shownCluster(state, cluster)) };
+    const requested = id ? findGroup(state, call.region, id) : undefined;
+    if (id && !requested) throw elasticacheErrors.clusterNotFound(id);
+    const clusters = requested ? [requested] : listClustersByKind(state, undefined, call.region);
+    const { items, Marker } = paginateByMarker(clusters, input);
+    return { ...(Marker && { Marker }), ReplicationGroups: items.map((cluster) => toReplicationGroup(state, cluster)) };
   };
 
-export const shownCluster = (state: AccountState, cluster: ClusterSpec): ReplicationGroup => {
+export const toReplicationGroup = (state: AccountState, cluster: ClusterSpec): ReplicationGroup => {
   const names = endpointNames(cluster);
-  const membership = membershipOf(state, cluster);
+  const membership = findMembership(state, cluster);
   const failover = cluster.automaticFailover ?? 'enabled';
-  const status = groupStatusOf(state, cluster);
+  const status = getGroupStatus(state, cluster);
   return {
     ReplicationGroupId: cluster.id,
     Description: cluster.description ?? ' ',
@@ -41,7 +41,7 @@ export const shownCluster = (state: AccountState, cluster: ClusterSpec): Replica
     AutomaticFailover: failover,
     MultiAZ: failover,
     ...(clusterExists(status) &&
-      names.configuration && { ConfigurationEndpoint: { Address: names.configuration, Port: portOf(cluster) } }),
+      names.configuration && { ConfigurationEndpoint: { Address: names.configuration, Port: getSpecPort(cluster) } }),
     ClusterEnabled: cluster.clusterEnabled ?? false,
     ClusterMode: cluster.clusterEnabled ? 'enabled' : 'disabled',
     CacheNodeType: cluster.nodeType ?? 'cache.r7g.large',
@@ -63,16 +63,16 @@ type Status = Condition | 'available' | 'modifying';
  * AWS does not document whether a member is `modifying` while its group is. The sandbox assumes that it is, which is
  * the stricter case.
  */
-export const statusOf = (state: AccountState, cluster: ClusterSpec): Status => {
+export const getClusterStatus = (state: AccountState, cluster: ClusterSpec): Status => {
   const condition = state.conditions.get(cluster);
   if (condition) return condition;
-  const status = membershipOf(state, cluster)?.view.status;
+  const status = findMembership(state, cluster)?.view.status;
   return status === 'modifying' || status === 'creating' ? 'modifying' : 'available';
 };
 
 /** With cluster mode disabled, a snapshot covers a single node. */
-const groupStatusOf = (state: AccountState, cluster: ClusterSpec): Status => {
-  const status = statusOf(state, cluster);
+const getGroupStatus = (state: AccountState, cluster: ClusterSpec): Status => {
+  const status = getClusterStatus(state, cluster);
   return status === 'snapshotting' && !cluster.clusterEnabled ? state.core.behaviour.groupDuringNodeSnapshot : status;
 };
 
@@ -83,23 +83,23 @@ export const clusterExists = (status: Status): boolean =>
 /** With cluster mode enabled, shards have no endpoints and nodes have no roles (NodeGroup service model). */
 const nodeGroups = (cluster: ClusterSpec, names: EndpointNames, status: string): NodeGroup[] => {
   const shards = [...new Set(names.nodes.map(({ shard }) => shard))];
-  const endpoint = (Address: string): { Address: string; Port: number } => ({ Address, Port: portOf(cluster) });
+  const endpoint = (Address: string): { Address: string; Port: number } => ({ Address, Port: getSpecPort(cluster) });
   return shards.map((shard, index) => ({
     NodeGroupId: shard,
     Status: status,
     ...(names.primary && { PrimaryEndpoint: endpoint(names.primary) }),
     ...(names.reader && { ReaderEndpoint: endpoint(names.reader) }),
-    ...(cluster.clusterEnabled && { Slots: slotsOf(index, shards.length) }),
+    ...(cluster.clusterEnabled && { Slots: getSlotRange(index, shards.length) }),
     NodeGroupMembers: names.nodes
       .filter((node) => node.shard === shard)
       .map(({ id, host }, position) => ({
         CacheClusterId: id,
         CacheNodeId: '0001',
         ...(!cluster.clusterEnabled && { ReadEndpoint: endpoint(host) }),
-        PreferredAvailabilityZone: zoneOf(cluster, position),
+        PreferredAvailabilityZone: getNodeZone(cluster, position),
         ...(!cluster.clusterEnabled && { CurrentRole: position === 0 ? 'primary' : 'replica' }),
       })),
   }));
 };
 
-export const zoneOf = ({ region }: ClusterSpec, position: number): string => region + 'abc'.charAt(position % 3);
+export const getNodeZone = ({ region }: ClusterSpec, position: number): string => region + 'abc'.charAt(position % 3);

@@ -5,14 +5,14 @@ import type {
 } from '@aws-sdk/client-elasticache';
 import type { Call } from '../../service.ts';
 import { type AccountState, visibleGroup, visibleGroups } from './account-state.ts';
-import type { Core, Group } from './model.ts';
+import { elasticacheErrors } from './errors.ts';
+import type { Group, ModelContext } from './model.ts';
 import { globalArn } from './names.ts';
-import { refusals } from './refusals.ts';
 
 const slotCount = 16_384;
 
 /** Returns a shard's slot range, such as `0-8191`. Slots are distributed evenly, as in ElastiCache. */
-export const slotsOf = (index: number, shards: number): string => {
+export const getSlotRange = (index: number, shards: number): string => {
   const start = (n: number): number => Math.round((n * slotCount) / shards);
   return `${start(index)}-${start(index + 1) - 1}`;
 };
@@ -24,10 +24,12 @@ export const describeGlobalReplicationGroups =
     const views = id
       ? [visibleGroup(state, call.region, id).view]
       : visibleGroups(state, call.region).map(({ view }) => view);
-    const { items, Marker } = page(views, input);
+    const { items, Marker } = paginateByMarker(views, input);
     return {
       ...(Marker && { Marker }),
-      GlobalReplicationGroups: items.map((view) => shownGroup(state.core, view, input.ShowMemberInfo === true)),
+      GlobalReplicationGroups: items.map((view) =>
+        toGlobalReplicationGroup(state.core, view, input.ShowMemberInfo === true),
+      ),
     };
   };
 
@@ -35,7 +37,11 @@ export const describeGlobalReplicationGroups =
  * Converts a state to its API representation. `Members` is only included on request, and omits the members that
  * `behaviour` hides.
  */
-export const shownGroup = (core: Core, group: Group, showMembers: boolean): GlobalReplicationGroup => {
+export const toGlobalReplicationGroup = (
+  core: ModelContext,
+  group: Group,
+  showMembers: boolean,
+): GlobalReplicationGroup => {
   const { pattern } = group;
   const shards = pattern.clusterEnabled ? (pattern.shards ?? 1) : 1;
   return {
@@ -45,11 +51,11 @@ export const shownGroup = (core: Core, group: Group, showMembers: boolean): Glob
     CacheNodeType: pattern.nodeType ?? 'cache.r7g.large',
     Engine: pattern.engine ?? 'valkey',
     EngineVersion: pattern.engineVersion ?? '8.0.1',
-    ...(showMembers && { Members: shownMembers(core, group) }),
+    ...(showMembers && { Members: toGroupMembers(core, group) }),
     ClusterEnabled: pattern.clusterEnabled ?? false,
     GlobalNodeGroups: Array.from({ length: shards }, (_, index) => ({
       GlobalNodeGroupId: `${group.id}-${String(index + 1).padStart(4, '0')}`,
-      Slots: slotsOf(index, shards),
+      Slots: getSlotRange(index, shards),
     })),
     AuthTokenEnabled: pattern.authToken ?? false,
     TransitEncryptionEnabled: pattern.tls ?? false,
@@ -58,9 +64,9 @@ export const shownGroup = (core: Core, group: Group, showMembers: boolean): Glob
   };
 };
 
-const shownMembers = ({ behaviour }: Core, group: Group): GlobalReplicationGroup['Members'] =>
+const toGroupMembers = ({ behaviour }: ModelContext, group: Group): GlobalReplicationGroup['Members'] =>
   group.members
-    .filter(({ id }) => !behaviour.forgottenMembers.includes(id))
+    .filter(({ id }) => !behaviour.omittedMembers.includes(id))
     .map((member) => ({
       ReplicationGroupId: member.id,
       ReplicationGroupRegion: member.region,
@@ -69,7 +75,7 @@ const shownMembers = ({ behaviour }: Core, group: Group): GlobalReplicationGroup
       Status: member.status,
     }));
 
-interface Asked {
+interface PageRequest {
   readonly MaxRecords?: number | undefined;
   readonly Marker?: string | undefined;
 }
@@ -78,18 +84,21 @@ interface Asked {
  * Returns one page of `items` and the marker for the next page. MaxRecords is 20 to 100, and defaults to 100 (service
  * model).
  */
-export const page = <T>(items: readonly T[], { MaxRecords = 100, Marker }: Asked): { items: T[]; Marker?: string } => {
+export const paginateByMarker = <T>(
+  items: readonly T[],
+  { MaxRecords = 100, Marker }: PageRequest,
+): { items: T[]; Marker?: string } => {
   if (!Number.isInteger(MaxRecords) || MaxRecords < 20 || MaxRecords > 100)
-    throw refusals.value(`Invalid value ${MaxRecords} for MaxRecords. Must be between 20 and 100`);
-  const start = Marker === undefined || Marker === '' ? 0 : offsetOf(Marker);
+    throw elasticacheErrors.value(`Invalid value ${MaxRecords} for MaxRecords. Must be between 20 and 100`);
+  const start = Marker === undefined || Marker === '' ? 0 : decodeMarker(Marker);
   const end = start + MaxRecords;
-  return { items: items.slice(start, end), ...(end < items.length && { Marker: markerOf(end) }) };
+  return { items: items.slice(start, end), ...(end < items.length && { Marker: encodeMarker(end) }) };
 };
 
-const markerOf = (offset: number): string => Buffer.from(`offset:${offset}`).toString('base64url');
+const encodeMarker = (offset: number): string => Buffer.from(`offset:${offset}`).toString('base64url');
 
-const offsetOf = (marker: string): number => {
+const decodeMarker = (marker: string): number => {
   const text = Buffer.from(marker, 'base64url').toString();
-  if (!/^offset:\d+$/.test(text)) throw refusals.value(`Invalid marker ${marker}`);
+  if (!/^offset:\d+$/.test(text)) throw elasticacheErrors.value(`Invalid marker ${marker}`);
   return Number(text.slice('offset:'.length));
 };

@@ -4,7 +4,7 @@ import type {
   DescribeCacheSubnetGroupsCommandInput,
 } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call, type Operation } from '../../service.ts';
-import type { Core } from './model.ts';
+import type { ModelContext } from './model.ts';
 
 /** All clusters in a Region share one network. */
 const subnetGroup = 'default';
@@ -12,20 +12,20 @@ export const vpc = 'vpc-00000000000000001';
 
 export const subnetIds: readonly string[] = ['subnet-00000000000000001', 'subnet-00000000000000002'];
 
-export const networkOf: Pick<CacheCluster, 'CacheSubnetGroupName' | 'SecurityGroups'> = {
+export const defaultClusterNetwork: Pick<CacheCluster, 'CacheSubnetGroupName' | 'SecurityGroups'> = {
   CacheSubnetGroupName: subnetGroup,
   SecurityGroups: [{ SecurityGroupId: 'sg-00000000000000001', Status: 'active' }],
 };
 
 /** https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeCacheSubnetGroups.html */
 export const describeCacheSubnetGroups =
-  ({ behaviour }: Core) =>
+  ({ behaviour }: ModelContext) =>
   (input: DescribeCacheSubnetGroupsCommandInput, { region }: Call): CacheSubnetGroupMessage => {
     const { CacheSubnetGroupName = subnetGroup } = input;
-    const flaw = behaviour.flaws[CacheSubnetGroupName];
-    if (flaw === 'absent')
+    const defect = behaviour.flaws[CacheSubnetGroupName];
+    if (defect === 'absent')
       throw new AwsError('CacheSubnetGroupNotFoundFault', `Cache subnet group ${CacheSubnetGroupName} not found.`);
-    const Subnets = (flaw ? ['a'] : ['a', 'b']).map((zone, index) => ({
+    const Subnets = (defect ? ['a'] : ['a', 'b']).map((zone, index) => ({
       SubnetIdentifier: subnetIds[index],
       SubnetAvailabilityZone: { Name: `${region}${zone}` },
     }));
@@ -36,14 +36,14 @@ export const describeCacheSubnetGroups =
  * EC2 DescribeSubnets, for a single subnet. Each subnet in a Region is in a different Availability Zone.
  * https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeSubnets.html
  */
-export const describeSubnets = ({ behaviour }: Pick<Core, 'behaviour'>): Operation => {
-  const seen = new Map<string, readonly string[]>();
+export const describeSubnets = ({ behaviour }: Pick<ModelContext, 'behaviour'>): Operation => {
+  const subnetsByRegion = new Map<string, readonly string[]>();
   return ({ 'subnet-id': subnetId }, { region }) => {
-    const flaw = behaviour.flaws[subnetId];
-    if (subnetId === undefined || flaw === 'absent') return [];
-    const known = [...new Set([...(seen.get(region) ?? []), subnetId])];
-    seen.set(region, known);
-    const availabilityZone = region + 'abcdefghijklmnopqrstuvwxyz'.charAt(known.indexOf(subnetId) % 26);
-    return [{ subnetId, state: 'available', vpcId: flaw ? 'vpc-00000000000000002' : vpc, availabilityZone }];
+    const defect = behaviour.flaws[subnetId];
+    if (subnetId === undefined || defect === 'absent') return [];
+    const regionSubnets = [...new Set([...(subnetsByRegion.get(region) ?? []), subnetId])];
+    subnetsByRegion.set(region, regionSubnets);
+    const availabilityZone = region + 'abcdefghijklmnopqrstuvwxyz'.charAt(regionSubnets.indexOf(subnetId) % 26);
+    return [{ subnetId, state: 'available', vpcId: defect ? 'vpc-00000000000000002' : vpc, availabilityZone }];
   };
 };

@@ -6,24 +6,28 @@ import type {
   DescribeCacheParametersCommandInput,
 } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call } from '../../service.ts';
-import { type AccountState, nodeBased } from './account-state.ts';
-import { clusterExists, portOf, statusOf, zoneOf } from './describe-clusters.ts';
-import { page } from './describe-global.ts';
-import { networkOf } from './describe-networks.ts';
+import { type AccountState, listNodeBasedClusters } from './account-state.ts';
+import { clusterExists, getClusterStatus, getNodeZone, getSpecPort } from './describe-clusters.ts';
+import { paginateByMarker } from './describe-global.ts';
+import { defaultClusterNetwork } from './describe-networks.ts';
+import { elasticacheErrors } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
 import { endpointNames, regionalArn } from './names.ts';
-import { refusals } from './refusals.ts';
 
 export const describeCacheClusters =
   (state: AccountState) =>
   (input: DescribeCacheClustersCommandInput, call: Call): CacheClusterMessage => {
     const id = input.CacheClusterId?.toLowerCase();
-    const nodes = nodeBased(state, call.region).flatMap((cluster) =>
-      shownNodes(state, cluster, input.ShowCacheNodeInfo === true).filter((node) => !id || node.CacheClusterId === id),
+    const nodes = listNodeBasedClusters(state, call.region).flatMap((cluster) =>
+      toCacheClusters(state, cluster, input.ShowCacheNodeInfo === true).filter(
+        (node) => !id || node.CacheClusterId === id,
+      ),
     );
-    if (id && nodes.length === 0) throw refusals.nodeNotFound(id);
-    const asked = nodes.filter((node) => !(input.ShowCacheClustersNotInReplicationGroups && node.ReplicationGroupId));
-    const { items, Marker } = page(asked, input);
+    if (id && nodes.length === 0) throw elasticacheErrors.nodeNotFound(id);
+    const requested = nodes.filter(
+      (node) => !(input.ShowCacheClustersNotInReplicationGroups && node.ReplicationGroupId),
+    );
+    const { items, Marker } = paginateByMarker(requested, input);
     return { ...(Marker && { Marker }), CacheClusters: items };
   };
 
@@ -31,7 +35,7 @@ export const describeCacheClusters =
 export const describeCacheParameters =
   (state: AccountState) =>
   ({ CacheParameterGroupName: name }: DescribeCacheParametersCommandInput, call: Call): CacheParameterGroupDetails => {
-    const cluster = nodeBased(state, call.region).find((each) => parameterGroupOf(each) === name);
+    const cluster = listNodeBasedClusters(state, call.region).find((each) => getParameterGroupName(each) === name);
     if (!cluster) throw new AwsError('CacheParameterGroupNotFound', `${name} not found.`, { status: 404 });
     const values = { 'min-replicas-max-lag': '10', 'min-replicas-to-write': '0', ...cluster.parameters };
     return {
@@ -40,10 +44,10 @@ export const describeCacheParameters =
   };
 
 /** Each cluster has its own parameter group, as Global Datastore members do. */
-const parameterGroupOf = ({ id }: ClusterSpec): string => `${id}-parameters`;
+const getParameterGroupName = ({ id }: ClusterSpec): string => `${id}-parameters`;
 
-export const shownNodes = (state: AccountState, cluster: ClusterSpec, showEndpoints: boolean): CacheCluster[] => {
-  const status = statusOf(state, cluster);
+export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showEndpoints: boolean): CacheCluster[] => {
+  const status = getClusterStatus(state, cluster);
   const { nodesPerShard = 2 } = cluster;
   return endpointNames(cluster).nodes.map(({ id, host }, index) => ({
     CacheClusterId: id,
@@ -53,13 +57,13 @@ export const shownNodes = (state: AccountState, cluster: ClusterSpec, showEndpoi
     Engine: cluster.engine ?? 'valkey',
     EngineVersion: cluster.engineVersion ?? '8.0.1',
     NumCacheNodes: 1,
-    CacheParameterGroup: { CacheParameterGroupName: parameterGroupOf(cluster), ParameterApplyStatus: 'in-sync' },
-    ...networkOf,
-    PreferredAvailabilityZone: zoneOf(cluster, index % nodesPerShard),
+    CacheParameterGroup: { CacheParameterGroupName: getParameterGroupName(cluster), ParameterApplyStatus: 'in-sync' },
+    ...defaultClusterNetwork,
+    PreferredAvailabilityZone: getNodeZone(cluster, index % nodesPerShard),
     ...(showEndpoints &&
       clusterExists(status) && {
         CacheNodes: [
-          { CacheNodeId: '0001', CacheNodeStatus: status, Endpoint: { Address: host, Port: portOf(cluster) } },
+          { CacheNodeId: '0001', CacheNodeStatus: status, Endpoint: { Address: host, Port: getSpecPort(cluster) } },
         ],
       }),
     AuthTokenEnabled: cluster.authToken ?? false,

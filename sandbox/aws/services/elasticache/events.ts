@@ -8,13 +8,17 @@ import { endpointNames } from './names.ts';
  * Records the only event that the sandbox emits: a node or a serverless cache could not be created. The wording is not
  * AWS's. Promotions do not emit events.
  */
-export const noteFailure = ({ core, events }: AccountState, cluster: ClusterSpec, condition: Condition): void => {
-  const what = cluster.kind === 'serverless' ? 'cache' : 'node';
+export const recordCreationFailure = (
+  { core, events }: AccountState,
+  cluster: ClusterSpec,
+  condition: Condition,
+): void => {
+  const resourceType = cluster.kind === 'serverless' ? 'cache' : 'node';
   events.unshift({
     region: cluster.region,
     SourceIdentifier: endpointNames(cluster).nodes[0]?.id,
     SourceType: cluster.kind === 'serverless' ? 'serverless-cache' : 'cache-cluster',
-    Message: `The ${what} could not ${condition === 'restore-failed' ? 'load the backup' : 'be created'}.`,
+    Message: `The ${resourceType} could not ${condition === 'restore-failed' ? 'load the backup' : 'be created'}.`,
     Date: new Date(core.clock.now()),
   });
 };

@@ -1,4 +1,4 @@
-import type { ClusterRef, Core, Group, GroupStatus, Member } from './model.ts';
+import type { ClusterRef, Group, GroupStatus, Member, ModelContext } from './model.ts';
 import { Views } from './views.ts';
 
 /**
@@ -24,7 +24,7 @@ export interface Change {
 
 /** A Global Datastore: its actual state, each Region's view of it, and the member that accepts writes. */
 export class GlobalDatastore {
-  readonly core: Core;
+  readonly core: ModelContext;
   readonly views: Views;
   group: Group;
   /** The member that accepts writes. During a promotion, the reported roles can lag behind this or run ahead of it. */
@@ -36,7 +36,7 @@ export class GlobalDatastore {
   readonly leaving = new Set<string>();
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(core: Core, group: Group, writer: ClusterRef) {
+  constructor(core: ModelContext, group: Group, writer: ClusterRef) {
     this.core = core;
     this.group = group;
     this.writer = writer;

@@ -2,7 +2,7 @@ import type { LogDeliveryConfiguration, ServerlessCache } from '@aws-sdk/client-
 import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
 import type { Network } from '../../../network.ts';
-import { type Content, contentOf, type S3 } from '../s3.ts';
+import { contentFromBytes, type ObjectContent, type S3 } from '../s3.ts';
 import type { NamedCluster } from './names.ts';
 import type { Behaviour, Delays } from './settings.ts';
 
@@ -13,7 +13,7 @@ export interface ElastiCacheOptions {
   readonly account: string;
   /** Returns a number in [0, 1). Determines which of two simultaneous failovers wins. */
   readonly random: () => number;
-  readonly backing?: Backing;
+  readonly backing?: CacheDataPlane;
   /** The buckets that snapshots are exported to and restored from. */
   readonly s3: Buckets;
   readonly delays?: Partial<Delays>;
@@ -23,13 +23,13 @@ export interface ElastiCacheOptions {
 type Buckets = Pick<S3, 'regionOf' | 'refused' | 'read' | 'write'>;
 
 /** The dependencies shared by every part of the model. `delays` and `behaviour` can change at any time. */
-export interface Core {
+export interface ModelContext {
   readonly clock: Clock;
   readonly history: History;
   readonly network: Network;
   readonly account: string;
   readonly random: () => number;
-  readonly backing: Backing;
+  readonly backing: CacheDataPlane;
   readonly s3: Buckets;
   readonly delays: Delays;
   readonly behaviour: Behaviour;
@@ -103,7 +103,7 @@ export interface NewCluster extends ClusterSpec {
  * The data plane behind the model: real servers, simulated servers, or none. The model decides when each action
  * happens. The data plane only performs the action, and rejects if it fails.
  */
-export interface Backing {
+export interface CacheDataPlane {
   /** Makes the cluster writable and stops replication. The cluster keeps all the data that it has received. */
   readonly promote: (cluster: ClusterRef) => Promise<void>;
   /** Makes the cluster a read-only replica of `primary`. Data that exists only on this cluster is lost. */
@@ -113,29 +113,29 @@ export interface Backing {
   /**
    * Returns the current data, with one dump per shard. With cluster mode disabled, `node` specifies the node to read.
    */
-  readonly dump: (cluster: ClusterRef, node?: string) => Promise<readonly Content[]>;
+  readonly dump: (cluster: ClusterRef, node?: string) => Promise<readonly ObjectContent[]>;
   /** Starts a cluster seeded with this data. Rejects if the data cannot be loaded. */
-  readonly create: (cluster: NewCluster, contents: readonly Content[]) => Promise<void>;
+  readonly create: (cluster: NewCluster, contents: readonly ObjectContent[]) => Promise<void>;
   /** Splits one dump into several files. */
-  readonly split?: (content: Content, parts: number) => readonly Content[];
+  readonly split?: (content: ObjectContent, parts: number) => readonly ObjectContent[];
   /** The API has no port parameter for serverless caches. @default 6379, as in AWS */
-  readonly portOfServerless?: (cache: ClusterRef) => number | undefined;
+  readonly serverlessPort?: (cache: ClusterRef) => number | undefined;
   /** Deletes a cluster that `create` started, including its data. */
   readonly remove?: (cluster: ClusterRef) => Promise<void>;
   /** ElastiCache's automatic failover within a Region. Not supported with real servers. */
   readonly inRegion?: {
     /** Whether the primary node of every shard responds to writes. */
-    readonly answersWrite: (cluster: ClusterRef) => boolean;
+    readonly respondsToWrites: (cluster: ClusterRef) => boolean;
     /** Replaces each shard's primary node with a replica. */
     readonly failover: (cluster: ClusterRef) => void;
   };
 }
 
 /** A no-op data plane, for simulations without data. */
-export const nullBacking: Backing = {
+export const nullDataPlane: CacheDataPlane = {
   promote: async () => {},
   demote: async () => {},
   separate: async () => {},
-  dump: async () => [contentOf(new Uint8Array())],
+  dump: async () => [contentFromBytes(new Uint8Array())],
   create: async () => {},
 };

@@ -21,7 +21,7 @@ export type Layout = Pick<NamedCluster, 'kind' | 'clusterEnabled' | 'shards' | '
  * Both kinds are simulated by a single node. To clients, a serverless cache looks like one shard with cluster mode
  * enabled.
  */
-export const layoutOfKind = (kind: Kind): Layout => ({
+export const getLayoutForKind = (kind: Kind): Layout => ({
   kind,
   clusterEnabled: kind === 'serverless',
   shards: 1,

@@ -1,12 +1,12 @@
-import { onceNetworkMeets } from '../../once-network-meets.ts';
+import { onNetworkCondition } from '../../on-network-condition.ts';
 import type { GlobalDatastore, Promotion } from './global-datastore.ts';
-import { later } from './later.ts';
 import type { ClusterRef } from './model.ts';
+import { scheduleAfter } from './scheduling.ts';
 
 /** AWS does not document its health check interval or how many consecutive failures count as an outage. */
 const healthChecks = { everyMs: 10_000, failures: 3 };
 
-interface Move {
+interface PromotionContext {
   readonly promotion: Promotion;
   readonly from: ClusterRef;
 }
@@ -15,11 +15,11 @@ interface Move {
  * Sends health check writes to the old primary until it is replaced. If it does not respond, replicas in the same
  * Region take over.
  */
-export const checkHealth = (datastore: GlobalDatastore, { promotion, from }: Move, failures = 0): void => {
+export const checkHealth = (datastore: GlobalDatastore, { promotion, from }: PromotionContext, failures = 0): void => {
   const { backing, behaviour } = datastore.core;
-  later(datastore.core, healthChecks.everyMs, () => {
+  scheduleAfter(datastore.core, healthChecks.everyMs, () => {
     if (!promotion.live || datastore.writer !== from || behaviour.healthChecks !== 'write' || !backing.inRegion) return;
-    const failed = backing.inRegion.answersWrite(from) ? 0 : failures + 1;
+    const failed = backing.inRegion.respondsToWrites(from) ? 0 : failures + 1;
     if (failed === healthChecks.failures) backing.inRegion.failover(from);
     checkHealth(datastore, { promotion, from }, failed % healthChecks.failures);
   });
@@ -29,7 +29,7 @@ export const checkHealth = (datastore: GlobalDatastore, { promotion, from }: Mov
  * Makes the old primary replicate from the target while the target is still replicating from it. No member accepts
  * writes until the target is promoted.
  */
-export const stepDown = (datastore: GlobalDatastore, { promotion, from }: Move): void => {
+export const stepDown = (datastore: GlobalDatastore, { promotion, from }: PromotionContext): void => {
   const { core, group } = datastore;
   const { target } = promotion;
   if (!core.network.reaches(target.region, from.region)) return;
@@ -46,24 +46,24 @@ export const stepDown = (datastore: GlobalDatastore, { promotion, from }: Move):
  * Makes the member a replica of the writer once the two can reach each other. Until then, an old primary is unaware
  * that it was replaced and keeps accepting writes. The resync discards those writes.
  */
-export const follow = (datastore: GlobalDatastore, member: ClusterRef): void => {
+export const resyncWithWriter = (datastore: GlobalDatastore, member: ClusterRef): void => {
   const { core, writer } = datastore;
-  const reachable = (): boolean => core.network.reaches(writer.region, member.region);
-  const outdated = (): boolean => datastore.writer.region !== writer.region || !datastore.member(member.region);
+  const isReachable = (): boolean => core.network.reaches(writer.region, member.region);
+  const isObsolete = (): boolean => datastore.writer.region !== writer.region || !datastore.member(member.region);
   const demote = async (): Promise<void> => {
-    if (!outdated()) await core.backing.demote(member, writer);
+    if (!isObsolete()) await core.backing.demote(member, writer);
   };
-  const noted = (): void => {
+  const recordDemotion = (): void => {
     const detail = { group: datastore.group.id, cluster: member.id, primary: writer.id };
-    if (!outdated()) datastore.note(member.region, 'demoted', detail);
+    if (!isObsolete()) datastore.note(member.region, 'demoted', detail);
   };
-  const act = (): void => {
-    if (reachable() || outdated()) datastore.drive(member, demote, noted);
-    else follow(datastore, member);
+  const resync = (): void => {
+    if (isReachable() || isObsolete()) datastore.drive(member, demote, recordDemotion);
+    else resyncWithWriter(datastore, member);
   };
-  onceNetworkMeets(
+  onNetworkCondition(
     core,
-    () => outdated() || reachable(),
-    () => later(core, core.delays.resync, act),
+    () => isObsolete() || isReachable(),
+    () => scheduleAfter(core, core.delays.resync, resync),
   );
 };

@@ -24,7 +24,7 @@ import { listTagsForResource } from './tags-and-logs.ts';
 import { createGlobalReplicationGroup, deleteGlobalReplicationGroup } from './topology.ts';
 
 /** The operations that the sandbox's ElastiCache supports, in any Region. */
-export const operationsOf = (state: AccountState): Readonly<Record<string, Operation>> => ({
+export const createElasticacheOperations = (state: AccountState): Readonly<Record<string, Operation>> => ({
   DescribeGlobalReplicationGroups: describeGlobalReplicationGroups(state),
   FailoverGlobalReplicationGroup: failoverGlobalReplicationGroup(state),
   DisassociateGlobalReplicationGroup: disassociateGlobalReplicationGroup(state),

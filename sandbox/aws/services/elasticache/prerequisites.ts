@@ -1,29 +1,29 @@
 import type { CreateReplicationGroupMessage } from '@aws-sdk/client-elasticache';
 import { AwsError, type Operation, type Service } from '../../service.ts';
 import { describeSubnets, vpc } from './describe-networks.ts';
-import type { Core } from './model.ts';
-import { refusals } from './refusals.ts';
+import { elasticacheErrors } from './errors.ts';
+import type { ModelContext } from './model.ts';
 
 /**
  * The resources that a new cluster depends on, other than subnets. Each one exists and is usable unless
  * `Behaviour.flaws` lists it.
  */
 
-type Flawed = Pick<Core, 'behaviour'>;
+type BehaviourSource = Pick<ModelContext, 'behaviour'>;
 
 const versions: Readonly<Record<string, readonly string[]>> = {
   valkey: ['7.2', '8.0', '8.1', '8.2', '9.0'],
   redis: ['7.0', '7.1'],
 };
 
-export const describePrerequisites = ({ behaviour }: Flawed): Readonly<Record<string, Operation>> => {
-  const isUnfit = (name: string, notFound: string): boolean => {
+export const describePrerequisites = ({ behaviour }: BehaviourSource): Readonly<Record<string, Operation>> => {
+  const isUnusable = (name: string, notFound: string): boolean => {
     if (behaviour.flaws[name] === 'absent') throw new AwsError(notFound, `${name} not found.`, { status: 404 });
     return behaviour.flaws[name] === 'unfit';
   };
   return {
     DescribeUserGroups: ({ UserGroupId = 'default' }) => {
-      const Status = isUnfit(UserGroupId, 'UserGroupNotFound') ? 'modifying' : 'active';
+      const Status = isUnusable(UserGroupId, 'UserGroupNotFound') ? 'modifying' : 'active';
       return { UserGroups: [{ UserGroupId, Status, UserIds: [...behaviour.users] }] };
     },
     DescribeUsers: () => ({ Users: behaviour.users.map((name) => ({ UserId: name, UserName: name })) }),
@@ -33,38 +33,40 @@ export const describePrerequisites = ({ behaviour }: Flawed): Readonly<Record<st
         .map((EngineVersion) => ({ Engine, EngineVersion, CacheParameterGroupFamily: `${Engine}${EngineVersion[0]}` })),
     }),
     DescribeCacheParameterGroups: ({ CacheParameterGroupName = 'default.valkey8' }) => {
-      const family = isUnfit(CacheParameterGroupName, 'CacheParameterGroupNotFound') ? 'redis6.x' : 'valkey8';
+      const family = isUnusable(CacheParameterGroupName, 'CacheParameterGroupNotFound') ? 'redis6.x' : 'valkey8';
       return { CacheParameterGroups: [{ CacheParameterGroupName, CacheParameterGroupFamily: family }] };
     },
   };
 };
 
 /** The EC2 and KMS read operations that the sandbox supports. */
-export const neighboursOf = ({ behaviour }: Flawed): readonly Service[] => [
+export const createSupportingServices = ({ behaviour }: BehaviourSource): readonly Service[] => [
   {
     id: 'ec2',
     operations: {
       DescribeSubnets: describeSubnets({ behaviour }),
-      DescribeSecurityGroups: ({ 'group-id': id, 'vpc-id': wanted = vpc }) =>
-        id === undefined || behaviour.flaws[id] || wanted !== vpc ? [] : [{ groupId: id, vpcId: vpc }],
+      DescribeSecurityGroups: ({ 'group-id': id, 'vpc-id': requestedVpc = vpc }) =>
+        id === undefined || behaviour.flaws[id] || requestedVpc !== vpc ? [] : [{ groupId: id, vpcId: vpc }],
     },
   },
   {
     id: 'kms',
     operations: {
       DescribeKey: ({ KeyId }) => {
-        const flaw = behaviour.flaws[KeyId];
-        if (flaw === 'absent') throw new AwsError('NotFoundException', `Key '${KeyId}' does not exist`);
-        return { KeyMetadata: { Arn: KeyId, KeyState: flaw ? 'Disabled' : 'Enabled' } };
+        const defect = behaviour.flaws[KeyId];
+        if (defect === 'absent') throw new AwsError('NotFoundException', `Key '${KeyId}' does not exist`);
+        return { KeyMetadata: { Arn: KeyId, KeyState: defect ? 'Disabled' : 'Enabled' } };
       },
     },
   },
 ];
 
 /** AWS returns a different error for each of these. The sandbox uses the same error for all of them. */
-export const refuseFlaws = ({ behaviour }: Flawed, input: CreateReplicationGroupMessage): void => {
+export const rejectUnusableResources = ({ behaviour }: BehaviourSource, input: CreateReplicationGroupMessage): void => {
   const { CacheSubnetGroupName, SecurityGroupIds = [], UserGroupIds = [], CacheParameterGroupName, KmsKeyId } = input;
-  const named = [CacheSubnetGroupName, ...SecurityGroupIds, ...UserGroupIds, CacheParameterGroupName, KmsKeyId];
-  const flawed = [...named, `${input.Engine} ${input.EngineVersion}`].find((name) => name && behaviour.flaws[name]);
-  if (flawed) throw refusals.value(`${flawed} does not exist or cannot be used for this cluster.`);
+  const referenced = [CacheSubnetGroupName, ...SecurityGroupIds, ...UserGroupIds, CacheParameterGroupName, KmsKeyId];
+  const unusable = [...referenced, `${input.Engine} ${input.EngineVersion}`].find(
+    (name) => name && behaviour.flaws[name],
+  );
+  if (unusable) throw elasticacheErrors.value(`${unusable} does not exist or cannot be used for this cluster.`);
 };

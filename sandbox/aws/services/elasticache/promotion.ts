@@ -1,9 +1,9 @@
-import { onceNetworkMeets } from '../../once-network-meets.ts';
-import { type Call, causeOf } from '../../service.ts';
+import { onNetworkCondition } from '../../on-network-condition.ts';
+import { type Call, describeEffectCause } from '../../service.ts';
 import type { GlobalDatastore, Promotion } from './global-datastore.ts';
-import { later } from './later.ts';
 import type { ClusterRef } from './model.ts';
-import { checkHealth, follow, stepDown } from './old-primary.ts';
+import { checkHealth, resyncWithWriter, stepDown } from './old-primary.ts';
+import { scheduleAfter } from './scheduling.ts';
 
 /**
  * Accepts a promotion. The group becomes `modifying` immediately. The target becomes writable and is reported as
@@ -17,47 +17,47 @@ export const startPromotion = (
 ): void => {
   const { core } = datastore;
   const { region } = call;
-  const named = { target: target.id, to: target.region, from: datastore.primary?.region };
+  const promotionDetail = { target: target.id, to: target.region, from: datastore.primary?.region };
   datastore.change({
     region,
     effect: 'promotion-accepted',
     set: { status: 'modifying' },
-    detail: { ...named, ...causeOf(call) },
+    detail: { ...promotionDetail, ...describeEffectCause(call) },
   });
   // A Region with a stale view accepts promotions that are no longer possible.
   const possible = datastore.member(target.region) && !datastore.leaving.has(target.region);
   if (!possible || core.behaviour.promotion === 'does-nothing') {
-    later(core, core.delays.promotionVisible, () => datastore.rest(region, 'promotion-forgotten'));
+    scheduleAfter(core, core.delays.promotionVisible, () => datastore.rest(region, 'promotion-forgotten'));
     return;
   }
-  const rival = datastore.promotion;
-  if (rival?.target.region === target.region) return;
-  if (rival && core.random() < 0.5) {
-    lost(datastore, target, rival.target);
+  const competing = datastore.promotion;
+  if (competing?.target.region === target.region) return;
+  if (competing && core.random() < 0.5) {
+    recordLostPromotion(datastore, target, competing.target);
     return;
   }
-  if (rival) {
-    rival.live = false;
-    lost(datastore, rival.target, target);
+  if (competing) {
+    competing.live = false;
+    recordLostPromotion(datastore, competing.target, target);
   }
-  run(datastore, target);
+  runPromotion(datastore, target);
 };
 
-const lost = (datastore: GlobalDatastore, { region, id }: ClusterRef, winner: ClusterRef): void =>
+const recordLostPromotion = (datastore: GlobalDatastore, { region, id }: ClusterRef, winner: ClusterRef): void =>
   datastore.note(region, 'promotion-lost', { group: datastore.group.id, target: id, winner: winner.id });
 
-const run = (datastore: GlobalDatastore, target: ClusterRef): void => {
+const runPromotion = (datastore: GlobalDatastore, target: ClusterRef): void => {
   const { core } = datastore;
   const from = datastore.writer;
   const promotion: Promotion = { target, live: true, writable: false, visible: false };
   datastore.promotion = promotion;
   checkHealth(datastore, { promotion, from });
-  const step = (ms: number, act: () => void): void => {
-    later(core, ms, () =>
-      onceNetworkMeets(
+  const step = (ms: number, action: () => void): void => {
+    scheduleAfter(core, ms, () =>
+      onNetworkCondition(
         core,
-        () => !promotion.live || mayProceed(datastore, { target, from }),
-        () => promotion.live && act(),
+        () => !promotion.live || canProceed(datastore, { target, from }),
+        () => promotion.live && action(),
       ),
     );
   };
@@ -65,9 +65,9 @@ const run = (datastore: GlobalDatastore, target: ClusterRef): void => {
   if (core.behaviour.promotionOrder === 'primary-first')
     step(Math.max(0, promotionWritable - resync), () => stepDown(datastore, { promotion, from }));
   step(promotionWritable, () => makeWritable(datastore, promotion));
-  const isTakenBack = core.behaviour.promotion === 'taken-back';
+  const isReverted = core.behaviour.promotion === 'taken-back';
   step(core.delays.promotionVisible, () =>
-    isTakenBack ? takeBack(datastore, { promotion, from }) : showRoles(datastore, promotion),
+    isReverted ? revertPromotion(datastore, { promotion, from }) : reportNewRoles(datastore, promotion),
   );
 };
 
@@ -75,8 +75,8 @@ const run = (datastore: GlobalDatastore, target: ClusterRef): void => {
  * An unreachable target cannot be promoted. An unreachable old primary only delays the promotion if
  * `failoverWhilePrimaryDark` is `sticks`.
  */
-const mayProceed = ({ core }: GlobalDatastore, { target, from }: { target: ClusterRef; from: ClusterRef }): boolean =>
-  !core.network.isDark(target.region) &&
+const canProceed = ({ core }: GlobalDatastore, { target, from }: { target: ClusterRef; from: ClusterRef }): boolean =>
+  !core.network.isUnreachable(target.region) &&
   (core.behaviour.failoverWhilePrimaryDark !== 'sticks' || core.network.reaches(from.region, target.region));
 
 const makeWritable = (datastore: GlobalDatastore, promotion: Promotion): void => {
@@ -90,12 +90,13 @@ const makeWritable = (datastore: GlobalDatastore, promotion: Promotion): void =>
       promotion.writable = true;
       finish(datastore, promotion);
       const settled = [target.region, promotion.steppedDown];
-      for (const member of datastore.group.members) if (!settled.includes(member.region)) follow(datastore, member);
+      for (const member of datastore.group.members)
+        if (!settled.includes(member.region)) resyncWithWriter(datastore, member);
     },
   );
 };
 
-const takeBack = (
+const revertPromotion = (
   datastore: GlobalDatastore,
   { promotion, from }: { promotion: Promotion; from: ClusterRef },
 ): void => {
@@ -105,7 +106,7 @@ const takeBack = (
   datastore.rest(promotion.target.region, 'promotion-forgotten');
 };
 
-const showRoles = (datastore: GlobalDatastore, promotion: Promotion): void => {
+const reportNewRoles = (datastore: GlobalDatastore, promotion: Promotion): void => {
   const { target } = promotion;
   const members = datastore.group.members.map((member) => ({
     ...member,
@@ -133,10 +134,11 @@ const settleLater = (
   if (core.delays.promotionSettled === 0) return;
   const version = datastore.group.version + 1;
   datastore.settlingFrom = version;
-  later(core, core.delays.promotionSettled, () => {
+  scheduleAfter(core, core.delays.promotionSettled, () => {
     if (datastore.settlingFrom !== version) return;
     datastore.settlingFrom = undefined;
-    const { region } = [target, ...datastore.group.members].find((each) => !core.network.isDark(each.region)) ?? target;
+    const { region } =
+      [target, ...datastore.group.members].find((each) => !core.network.isUnreachable(each.region)) ?? target;
     if (!isStuck) datastore.rest(region, 'settled');
   });
 };

@@ -36,7 +36,7 @@ export interface Delays {
  * The default delays, none of which AWS documents. See `assumedDelays` for its sources. Creating a datastore or a
  * cluster takes five minutes (AWS workshop). The rest are estimates, and reports label them as such.
  */
-export const usualDelays: Readonly<Delays> = {
+export const defaultCacheDelays: Readonly<Delays> = {
   ...assumedDelays,
   resync: 5_000,
   disassociate: 120_000,
@@ -72,7 +72,7 @@ export const noDelays: Readonly<Delays> = {
  * How an operation behaves while the current primary's Region is unreachable. AWS's own documents contradict each
  * other.
  */
-type WhilePrimaryDark = 'succeeds' | 'sticks' | 'refused';
+type UnreachablePrimaryBehaviour = 'succeeds' | 'sticks' | 'refused';
 
 /**
  * Behaviour that AWS does not document or is known to get wrong. It can be changed at run time: a waiting operation
@@ -80,8 +80,8 @@ type WhilePrimaryDark = 'succeeds' | 'sticks' | 'refused';
  */
 export interface Behaviour {
   /** `sticks`: the call is accepted, and the group stays `modifying` until the Region recovers. */
-  failoverWhilePrimaryDark: WhilePrimaryDark;
-  disassociateWhilePrimaryDark: WhilePrimaryDark;
+  failoverWhilePrimaryDark: UnreachablePrimaryBehaviour;
+  disassociateWhilePrimaryDark: UnreachablePrimaryBehaviour;
   /**
    * According to the service model, this is rejected. It is unknown whether a member can escape a stuck promotion this
    * way.
@@ -153,10 +153,10 @@ export interface Behaviour {
   /** Overrides the reported status in every Region, to test a status that clients do not recognise. */
   shownStatus: string | undefined;
   /** Replication groups that Describe omits from `Members`. */
-  forgottenMembers: readonly string[];
+  omittedMembers: readonly string[];
 }
 
-export const usualBehaviour: Readonly<Behaviour> = {
+export const defaultCacheBehaviour: Readonly<Behaviour> = {
   failoverWhilePrimaryDark: 'succeeds',
   disassociateWhilePrimaryDark: 'succeeds',
   disassociateWhileModifying: 'refused',
@@ -177,5 +177,5 @@ export const usualBehaviour: Readonly<Behaviour> = {
   flaws: {},
   users: ['default', 'failover'],
   shownStatus: undefined,
-  forgottenMembers: [],
+  omittedMembers: [],
 };

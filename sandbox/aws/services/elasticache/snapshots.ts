@@ -9,9 +9,9 @@ import type {
 import type { Kind } from '../../../../functions/contract/backups.ts';
 import type { Call } from '../../service.ts';
 import type { AccountState, Snapshot } from './account-state.ts';
-import { page, slotsOf } from './describe-global.ts';
+import { getSlotRange, paginateByMarker } from './describe-global.ts';
+import { elasticacheErrors, required } from './errors.ts';
 import { endpointNames, regionalArn } from './names.ts';
-import { refusals, required } from './refusals.ts';
 
 /**
  * Omits deleted snapshots, which still count towards the quota. Serverless snapshots have separate operations and a
@@ -19,13 +19,13 @@ import { refusals, required } from './refusals.ts';
  */
 export const liveSnapshots = ({ snapshots }: AccountState, region: string, kind?: Kind): readonly Snapshot[] =>
   snapshots
-    .filter((one) => one.region === region && one.status !== 'deleted')
+    .filter((candidate) => candidate.region === region && candidate.status !== 'deleted')
     .filter(({ cluster }) => (cluster.kind === 'serverless') === (kind === 'serverless'));
 
 export const findSnapshot = (state: AccountState, region: string, name: string): Snapshot => {
-  const snapshot = liveSnapshots(state, region).find((one) => one.name === name.toLowerCase());
+  const snapshot = liveSnapshots(state, region).find((candidate) => candidate.name === name.toLowerCase());
   if (snapshot) return snapshot;
-  throw refusals.snapshotNotFound(name);
+  throw elasticacheErrors.snapshotNotFound(name);
 };
 
 /** All backups in the sandbox are manual backups. */
@@ -42,10 +42,13 @@ export const describeSnapshots =
             (CacheClusterId === undefined || node === CacheClusterId),
         );
     if (SnapshotName && found.length === 0 && state.core.behaviour.unknownSnapshot === 'not-found')
-      throw refusals.snapshotNotFound(SnapshotName);
-    const { items, Marker } = page(found, input);
+      throw elasticacheErrors.snapshotNotFound(SnapshotName);
+    const { items, Marker } = paginateByMarker(found, input);
     const showSlots = ShowNodeGroupConfig === true;
-    return { ...(Marker && { Marker }), Snapshots: items.map((one) => shownSnapshot(state, one, showSlots)) };
+    return {
+      ...(Marker && { Marker }),
+      Snapshots: items.map((candidate) => toApiSnapshot(state, candidate, showSlots)),
+    };
   };
 
 export const deleteSnapshot =
@@ -53,14 +56,14 @@ export const deleteSnapshot =
   (input: DeleteSnapshotMessage, call: Call): CreateSnapshotResult => {
     const snapshot = findSnapshot(state, call.region, required(input.SnapshotName, 'SnapshotName'));
     if (snapshot.status !== 'available' && snapshot.status !== 'failed')
-      throw refusals.snapshotState(`Snapshot ${snapshot.name} is in ${snapshot.status} state.`);
-    const shown = shownSnapshot(state, snapshot);
+      throw elasticacheErrors.snapshotState(`Snapshot ${snapshot.name} is in ${snapshot.status} state.`);
+    const description = toApiSnapshot(state, snapshot);
     snapshot.status = 'deleted';
     snapshot.contents = [];
-    return { Snapshot: { ...shown, SnapshotStatus: 'deleting' } };
+    return { Snapshot: { ...description, SnapshotStatus: 'deleting' } };
   };
 
-export const shownSnapshot = ({ core }: AccountState, snapshot: Snapshot, showSlots = false): ShownSnapshot => {
+export const toApiSnapshot = ({ core }: AccountState, snapshot: Snapshot, showSlots = false): ShownSnapshot => {
   const { name, region, cluster, node } = snapshot;
   const shards = cluster.clusterEnabled ? (cluster.shards ?? 1) : 1;
   return {
@@ -86,13 +89,13 @@ const nodeSnapshot = (
   { index, shards, showSlots }: { index: number; shards: number; showSlots: boolean },
 ): NodeSnapshot => {
   const shard = String(index + 1).padStart(4, '0');
-  const source = node ?? endpointNames(cluster).nodes.find((one) => one.shard === shard)?.id;
+  const source = node ?? endpointNames(cluster).nodes.find((candidate) => candidate.shard === shard)?.id;
   const size = contents[index]?.size;
   return {
     CacheClusterId: source,
     CacheNodeId: '0001',
     ...(cluster.clusterEnabled && { NodeGroupId: shard }),
-    ...(cluster.clusterEnabled && showSlots && { NodeGroupConfiguration: { Slots: slotsOf(index, shards) } }),
+    ...(cluster.clusterEnabled && showSlots && { NodeGroupConfiguration: { Slots: getSlotRange(index, shards) } }),
     ...(size !== undefined && { CacheSize: `${Math.ceil(size / 1024 / 1024)} MB` }),
     SnapshotCreateTime: new Date(takenAt),
   };

@@ -4,10 +4,10 @@ import type {
   TagListMessage,
 } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call } from '../../service.ts';
-import { type AccountState, findOfKind } from './account-state.ts';
-import { shownCluster } from './describe-clusters.ts';
-import type { ClusterRef, ClusterSpec, Core } from './model.ts';
-import { refusals, required } from './refusals.ts';
+import { type AccountState, findClusterByKind } from './account-state.ts';
+import { toReplicationGroup } from './describe-clusters.ts';
+import { elasticacheErrors, required } from './errors.ts';
+import type { ClusterRef, ClusterSpec, ModelContext } from './model.ts';
 import { findCache } from './serverless/caches.ts';
 
 const maxTags = 50;
@@ -17,43 +17,44 @@ export const listTagsForResource =
   (state: AccountState) =>
   (input: ListTagsForResourceMessage, call: Call): TagListMessage => {
     const [, type = '', id = ''] = /:([a-z]+):([^:]+)$/.exec(required(input.ResourceName, 'ResourceName')) ?? [];
-    const { cluster, refuse } = tagged(state, type, { region: call.region, id });
-    if (shownCluster(state, cluster).Status !== 'available')
+    const { cluster, refuse } = findTaggedResource(state, type, { region: call.region, id });
+    if (toReplicationGroup(state, cluster).Status !== 'available')
       throw refuse(`Cluster ${id} is not in available state to perform tagging operations.`);
     return { TagList: Object.entries(cluster.tags ?? {}).map(([Key, Value]) => ({ Key, Value })) };
   };
 
-const tagged = (
+const findTaggedResource = (
   state: AccountState,
   type: string,
   { region, id }: ClusterRef,
 ): { cluster: ClusterSpec; refuse: (message: string) => AwsError } => {
-  if (type === 'serverlesscache') return { cluster: findCache(state, region, id), refuse: refusals.serverlessState };
+  if (type === 'serverlesscache')
+    return { cluster: findCache(state, region, id), refuse: elasticacheErrors.serverlessState };
   if (type !== 'replicationgroup' && type !== 'cluster')
     throw new AwsError(
       'InvalidARN',
       'The sandbox only supports tags on replication groups, standalone nodes and serverless caches.',
     );
-  const cluster = findOfKind(state, type === 'cluster' ? 'node' : undefined, { region, id });
-  if (!cluster) throw type === 'cluster' ? refusals.nodeNotFound(id) : refusals.clusterNotFound(id);
-  return { cluster, refuse: refusals.clusterState };
+  const cluster = findClusterByKind(state, type === 'cluster' ? 'node' : undefined, { region, id });
+  if (!cluster) throw type === 'cluster' ? elasticacheErrors.nodeNotFound(id) : elasticacheErrors.clusterNotFound(id);
+  return { cluster, refuse: elasticacheErrors.clusterState };
 };
 
 /** Parses the tags and log delivery settings of a request. `Behaviour.flaws` can list a tag key or a destination. */
-export const tagsAndLogsOf = (
-  { behaviour }: Pick<Core, 'behaviour'>,
+export const parseTagsAndLogs = (
+  { behaviour }: Pick<ModelContext, 'behaviour'>,
   {
     Tags = [],
     LogDeliveryConfigurations: logs = [],
   }: Pick<CreateReplicationGroupMessage, 'Tags' | 'LogDeliveryConfigurations'>,
 ): Pick<ClusterSpec, 'tags' | 'logs'> => {
   if (Tags.length > maxTags) throw new AwsError('TagQuotaPerResourceExceeded', `At most ${maxTags} tags are allowed.`);
-  const refused = Tags.find(({ Key = '' }) => /^aws:/i.test(Key) || behaviour.flaws[Key]);
-  if (refused) throw refusals.value(`The tag ${refused.Key} cannot be set.`);
+  const invalidTag = Tags.find(({ Key = '' }) => /^aws:/i.test(Key) || behaviour.flaws[Key]);
+  if (invalidTag) throw elasticacheErrors.value(`The tag ${invalidTag.Key} cannot be set.`);
   for (const { LogType, DestinationDetails: to } of logs) {
     const name = to?.CloudWatchLogsDetails?.LogGroup ?? to?.KinesisFirehoseDetails?.DeliveryStream;
     if (name === undefined || behaviour.flaws[name])
-      throw refusals.value(`Failed to enable log delivery for log type ${LogType}: ${name} does not exist.`);
+      throw elasticacheErrors.value(`Failed to enable log delivery for log type ${LogType}: ${name} does not exist.`);
   }
   return {
     tags: Object.fromEntries(Tags.map(({ Key = '', Value = '' }) => [Key, Value])),

@@ -3,16 +3,16 @@ import type {
   CreateGlobalReplicationGroupResult,
   DeleteGlobalReplicationGroupCommandInput,
 } from '@aws-sdk/client-elasticache';
-import { onceNetworkMeets } from '../../once-network-meets.ts';
-import { type Call, causeOf } from '../../service.ts';
-import { type AccountState, findGroup, membershipOf, visibleGroup } from './account-state.ts';
-import { shownGroup } from './describe-global.ts';
+import { onNetworkCondition } from '../../on-network-condition.ts';
+import { type Call, describeEffectCause } from '../../service.ts';
+import { type AccountState, findGroup, findMembership, visibleGroup } from './account-state.ts';
+import { toGlobalReplicationGroup } from './describe-global.ts';
+import { elasticacheErrors, required } from './errors.ts';
 import { GlobalDatastore } from './global-datastore.ts';
-import { later } from './later.ts';
 import type { Member } from './model.ts';
 import { idPrefix } from './names.ts';
-import { follow } from './old-primary.ts';
-import { refusals, required } from './refusals.ts';
+import { resyncWithWriter } from './old-primary.ts';
+import { scheduleAfter } from './scheduling.ts';
 
 /**
  * The group goes from `creating` to `primary-only`, because the sandbox's CreateReplicationGroup cannot add a
@@ -28,15 +28,15 @@ export const createGlobalReplicationGroup =
       call.region,
       required(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'),
     );
-    if (!pattern) throw refusals.clusterNotFound(input.PrimaryReplicationGroupId ?? '');
-    const owner = membershipOf(state, pattern);
+    if (!pattern) throw elasticacheErrors.clusterNotFound(input.PrimaryReplicationGroupId ?? '');
+    const owner = findMembership(state, pattern);
     if (owner)
-      throw refusals.clusterState(
+      throw elasticacheErrors.clusterState(
         `Cluster [${pattern.id}] is part of a global cluster [${owner.view.id}]. Request rejected.`,
       );
     const id = `${idPrefix(call.region)}-${suffix}`;
     const former = datastores.get(id);
-    if (former && former.group.status !== 'deleted') throw refusals.groupExists(id);
+    if (former && former.group.status !== 'deleted') throw elasticacheErrors.groupExists(id);
     former?.views.close();
     const member: Member = {
       region: call.region,
@@ -50,11 +50,11 @@ export const createGlobalReplicationGroup =
     const datastore = new GlobalDatastore(core, group, member);
     datastores.set(id, datastore);
     datastore.note(call.region, 'group-creating', { group: id });
-    later(core, core.delays.create, () => {
+    scheduleAfter(core, core.delays.create, () => {
       const members = [{ ...member, status: 'associated' as const }];
       datastore.change({ region: call.region, effect: 'group-created', set: { status: 'primary-only', members } });
     });
-    return { GlobalReplicationGroup: shownGroup(core, group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, group, true) };
   };
 
 /**
@@ -72,12 +72,12 @@ export const deleteGlobalReplicationGroup =
     );
     required(input.RetainPrimaryReplicationGroup === undefined ? '' : 'given', 'RetainPrimaryReplicationGroup');
     if (view.status !== 'primary-only')
-      throw refusals.groupState(`Cannot delete a global replication group in ${view.status} state`);
+      throw elasticacheErrors.groupState(`Cannot delete a global replication group in ${view.status} state`);
     datastore.change({ region: call.region, effect: 'group-deleting', set: { status: 'deleting' } });
-    later(core, core.delays.delete, () =>
+    scheduleAfter(core, core.delays.delete, () =>
       datastore.change({ region: call.region, effect: 'group-deleted', set: { status: 'deleted' } }),
     );
-    return { GlobalReplicationGroup: shownGroup(core, datastore.group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, datastore.group, true) };
   };
 
 /**
@@ -96,11 +96,11 @@ export const startSeparation = (
     region,
     effect: 'separation-accepted',
     set: { status: 'modifying' },
-    detail: { cluster: member.id, to: member.region, ...causeOf(call) },
+    detail: { cluster: member.id, to: member.region, ...describeEffectCause(call) },
   });
   // A Region with a stale view accepts separations that are no longer possible.
   if (datastore.member(member.region)?.role !== 'SECONDARY') {
-    later(core, core.delays.disassociate, () => datastore.rest(region, 'separation-forgotten'));
+    scheduleAfter(core, core.delays.disassociate, () => datastore.rest(region, 'separation-forgotten'));
     return;
   }
   if (datastore.leaving.has(member.region)) return;
@@ -109,17 +109,19 @@ export const startSeparation = (
     datastore.promotion.live = false;
     datastore.promotion = undefined;
   }
-  later(core, 0, () => {
+  scheduleAfter(core, 0, () => {
     const members = datastore.group.members.map((each) =>
       each.region === member.region ? { ...each, status: 'disassociating' as const } : each,
     );
     datastore.change({ region, effect: 'separating', set: { members }, detail: { cluster: member.id } });
   });
   const from = datastore.writer.region;
-  const mayProceed = (): boolean =>
-    !core.network.isDark(member.region) &&
+  const canProceed = (): boolean =>
+    !core.network.isUnreachable(member.region) &&
     (core.behaviour.disassociateWhilePrimaryDark !== 'sticks' || core.network.reaches(from, member.region));
-  later(core, core.delays.disassociate, () => onceNetworkMeets(core, mayProceed, () => separate(datastore, member)));
+  scheduleAfter(core, core.delays.disassociate, () =>
+    onNetworkCondition(core, canProceed, () => separate(datastore, member)),
+  );
 };
 
 const separate = (datastore: GlobalDatastore, member: Member): void =>
@@ -136,7 +138,7 @@ const separate = (datastore: GlobalDatastore, member: Member): void =>
         set: { status, members },
         detail: { cluster: member.id },
       });
-      handBack(datastore, member);
+      restorePrimaryAsWriter(datastore, member);
     },
   );
 
@@ -145,7 +147,7 @@ const settle = (datastore: GlobalDatastore, { region }: Member): void => {
   const { core, leaving } = datastore;
   if (core.delays.disassociateSettled === 0) leaving.delete(region);
   else
-    later(core, core.delays.disassociateSettled, () => {
+    scheduleAfter(core, core.delays.disassociateSettled, () => {
       leaving.delete(region);
       datastore.rest(region, 'separation-settled');
     });
@@ -155,19 +157,20 @@ const settle = (datastore: GlobalDatastore, { region }: Member): void => {
  * The removed member may already have taken over writes, in a promotion that never completed. In that case, the primary
  * becomes writable again.
  */
-const handBack = (datastore: GlobalDatastore, left: Member): void => {
+const restorePrimaryAsWriter = (datastore: GlobalDatastore, removed: Member): void => {
   const { core, primary } = datastore;
-  if (datastore.writer.region !== left.region || !primary) return;
+  if (datastore.writer.region !== removed.region || !primary) return;
   datastore.writer = primary;
   const promote = async (): Promise<void> => {
     if (datastore.writer === primary) await core.backing.promote(primary);
   };
-  const noted = (): void =>
+  const recordWritable = (): void =>
     datastore.note(primary.region, 'writable', { group: datastore.group.id, cluster: primary.id });
-  onceNetworkMeets(
+  onNetworkCondition(
     core,
-    () => !core.network.isDark(primary.region),
-    () => datastore.drive(primary, promote, noted),
+    () => !core.network.isUnreachable(primary.region),
+    () => datastore.drive(primary, promote, recordWritable),
   );
-  for (const member of datastore.group.members) if (member.region !== primary.region) follow(datastore, member);
+  for (const member of datastore.group.members)
+    if (member.region !== primary.region) resyncWithWriter(datastore, member);
 };

@@ -1,4 +1,4 @@
-import type { Core, Group } from './model.ts';
+import type { Group, ModelContext } from './model.ts';
 
 /**
  * Each member Region's view of one Global Datastore. A change is visible immediately in the Region that made it, and
@@ -6,12 +6,12 @@ import type { Core, Group } from './model.ts';
  * it is reachable again.
  */
 export class Views {
-  readonly #core: Pick<Core, 'clock' | 'network' | 'delays'>;
+  readonly #core: Pick<ModelContext, 'clock' | 'network' | 'delays'>;
   readonly #states = new Map<string, Group>();
   readonly #propagating = new Set<string>();
   #closed = false;
 
-  constructor(core: Pick<Core, 'clock' | 'network' | 'delays'>, group: Group) {
+  constructor(core: Pick<ModelContext, 'clock' | 'network' | 'delays'>, group: Group) {
     this.#core = core;
     for (const { region } of group.members) this.#states.set(region, group);
     const stop = core.network.onChange(() => {
@@ -57,17 +57,17 @@ export class Views {
 
   #adopt(region: string): void {
     this.#propagating.delete(region);
-    const newest = this.#findNewerState(region);
-    if (!newest) return;
-    this.#states.set(region, newest);
+    const latest = this.#findNewerState(region);
+    if (!latest) return;
+    this.#states.set(region, latest);
     this.#propagate();
   }
 
   /** Returns the latest state among the Regions that can reach this Region, if it is newer than the local state. */
   #findNewerState(region: string): Group | undefined {
-    let newest = this.#states.get(region);
+    let latest = this.#states.get(region);
     for (const [other, group] of this.#states)
-      if (this.#core.network.reaches(other, region) && group.version > (newest?.version ?? 0)) newest = group;
-    return newest === this.#states.get(region) ? undefined : newest;
+      if (this.#core.network.reaches(other, region) && group.version > (latest?.version ?? 0)) latest = group;
+    return latest === this.#states.get(region) ? undefined : latest;
   }
 }

@@ -2,12 +2,12 @@ import type { ChangeInfo } from '@aws-sdk/client-route-53';
 import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
 import {
-  conflictsIn,
+  findZoneConflicts,
+  formatRecordSet,
+  getRecordSetKey,
   invalidBatch,
   isInZone,
   isSameSet,
-  keyOf,
-  labelOf,
   nameProblem,
   noSuchChange,
   type RecordSet,
@@ -31,25 +31,25 @@ export const applyBatch = (zone: string, sets: Sets, changes: readonly WellForme
   for (const change of changes) problems.push(...applyChange(after, change));
   if (problems.length > 0) throw invalidBatch(unique(problems));
 
-  const conflicts = conflictsIn(zone, after, changes);
+  const conflicts = findZoneConflicts(zone, after, changes);
   if (conflicts.length > 0) throw invalidBatch(unique(conflicts));
   return after;
 };
 
 const applyChange = (sets: Map<string, RecordSet>, { action, set }: WellFormedChange): string[] => {
-  const key = keyOf(set);
+  const key = getRecordSetKey(set);
   const current = sets.get(key);
   if (action === 'DELETE') {
-    if (!current) return [`Tried to delete resource record set ${labelOf(set)} but it was not found`];
+    if (!current) return [`Tried to delete resource record set ${formatRecordSet(set)} but it was not found`];
     if (!isSameSet(current, set))
       return [
-        `Tried to delete resource record set ${labelOf(set)} but the values provided do not match the current values`,
+        `Tried to delete resource record set ${formatRecordSet(set)} but the values provided do not match the current values`,
       ];
     sets.delete(key);
     return [];
   }
   if (action === 'CREATE' && current)
-    return [`Tried to create resource record set ${labelOf(set)} but it already exists`];
+    return [`Tried to create resource record set ${formatRecordSet(set)} but it already exists`];
   sets.set(key, set);
   return valueProblems(set);
 };
@@ -62,11 +62,11 @@ const nameProblems = (zone: string, { Name }: RecordSet): string[] => {
 
 /** A batch may change a record set once, or delete it and then create it again. */
 const invalidSetsOfChanges = (changes: readonly WellFormedChange[]): string[] => {
-  const bySet = Map.groupBy(changes, ({ set }) => keyOf(set));
-  return [...bySet.values()].flatMap((own) => {
-    const actions = own.map(({ action }) => action).join();
-    const { set } = own[0] ?? {};
-    if (!set || own.length === 1 || actions === 'DELETE,CREATE') return [];
+  const bySet = Map.groupBy(changes, ({ set }) => getRecordSetKey(set));
+  return [...bySet.values()].flatMap((setChanges) => {
+    const actions = setChanges.map(({ action }) => action).join();
+    const { set } = setChanges[0] ?? {};
+    if (!set || setChanges.length === 1 || actions === 'DELETE,CREATE') return [];
     return [`The request contains an invalid set of changes for a resource record set '${set.Type} ${set.Name}'`];
   });
 };

@@ -27,7 +27,7 @@ interface Check extends HealthCheckSpec {
 }
 
 /** An address in the AWS `ROUTE53_HEALTHCHECKS` range. */
-const checker = '15.177.2.10';
+const checkerAddress = '15.177.2.10';
 
 /**
  * Health checks are part of the data plane, so a control plane outage does not affect them. Every endpoint change
@@ -78,16 +78,16 @@ export class HealthChecks {
   #probe(check: Check): void {
     const { clock, history, delays, web } = this.#world;
     const { host, path, isInverted } = check;
-    const status = web?.get({ host, path, address: checker }) ?? 0;
+    const status = web?.get({ host, path, address: checkerAddress }) ?? 0;
     const passes = status >= 200 && status < 400;
     if (passes === check.passes) return;
     check.passes = passes;
-    const tell = (): void => {
+    const propagate = (): void => {
       check.isKnownToPass = passes;
       const detail = { host, path, isHealthy: passes !== isInverted };
       history.append({ kind: 'effect', name: 'route53:HealthChanged', detail });
     };
-    if (delays.healthCheck) clock.after(delays.healthCheck, tell);
-    else tell();
+    if (delays.healthCheck) clock.after(delays.healthCheck, propagate);
+    else propagate();
   }
 }

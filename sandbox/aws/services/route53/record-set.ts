@@ -7,12 +7,12 @@ import type { WellFormedChange } from './request.ts';
  * as a three-digit octal escape. https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DomainNameFormat.html
  */
 export const normaliseName = (name: string): string => {
-  if (plain.test(name)) return name.endsWith('.') ? name : `${name}.`;
+  if (plainNamePattern.test(name)) return name.endsWith('.') ? name : `${name}.`;
   const labels = splitLabels(name.trim());
   return `${labels.map(escapeLabel).join('.')}.`;
 };
 
-const plain = /^(?:[a-z0-9_-]+\.)*[a-z0-9_-]+\.?$/;
+const plainNamePattern = /^(?:[a-z0-9_-]+\.)*[a-z0-9_-]+\.?$/;
 
 /**
  * Splits a name into unescaped labels. `\056` remains a dot inside its label. The trailing dot does not add a label.
@@ -24,7 +24,7 @@ const splitLabels = (name: string): string[] => {
     if (token === '.') {
       labels.push(label);
       label = '';
-    } else label += token.length > 1 ? unescaped(token) : token;
+    } else label += token.length > 1 ? unescapeToken(token) : token;
   }
   return label === '' ? labels : [...labels, label];
 };
@@ -47,11 +47,11 @@ export const nameProblem = (name: string): string | undefined => {
  */
 export const compareSets = (a: Position, b: Position): number =>
   compareNames(a.Name ?? '', b.Name ?? '') ||
-  ascii(a.Type ?? '', b.Type ?? '') ||
-  ascii(a.SetIdentifier ?? '', b.SetIdentifier ?? '');
+  compareAscii(a.Type ?? '', b.Type ?? '') ||
+  compareAscii(a.SetIdentifier ?? '', b.SetIdentifier ?? '');
 
 /** Names are compared in the form `com.example.www.`, including the trailing dot. */
-const compareNames = (a: string, b: string): number => ascii(reversed(a), reversed(b));
+const compareNames = (a: string, b: string): number => compareAscii(reverseLabels(a), reverseLabels(b));
 
 export interface Position {
   readonly Name?: string | undefined;
@@ -59,9 +59,9 @@ export interface Position {
   readonly SetIdentifier?: string | undefined;
 }
 
-const reversed = (name: string): string => `${splitLabels(name).reverse().join('.')}.`;
-const ascii = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
-const unescaped = (token: string): string =>
+const reverseLabels = (name: string): string => `${splitLabels(name).reverse().join('.')}.`;
+const compareAscii = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
+const unescapeToken = (token: string): string =>
   token.length === 4 ? String.fromCharCode(Number.parseInt(token.slice(1), 8)) : token.slice(1);
 const escapeLabel = (label: string): string =>
   label.toLowerCase().replace(/[^a-z0-9_-]/g, (char) => `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}`);
@@ -70,19 +70,20 @@ const escapeLabel = (label: string): string =>
 export type RecordSet = ResourceRecordSet & { Name: string; Type: NonNullable<ResourceRecordSet['Type']> };
 
 /** Builds a record set's unique key from its name, type and set identifier. */
-export const keyOf = ({ Name, Type, SetIdentifier }: RecordSet): string => JSON.stringify([Name, Type, SetIdentifier]);
+export const getRecordSetKey = ({ Name, Type, SetIdentifier }: RecordSet): string =>
+  JSON.stringify([Name, Type, SetIdentifier]);
 
-export const normalised = (set: ResourceRecordSet): RecordSet => ({
+export const normaliseRecordSet = (set: ResourceRecordSet): RecordSet => ({
   ...structuredClone(set),
   Name: normaliseName(set.Name ?? ''),
   Type: set.Type ?? 'A',
 });
 
-export const valuesOf = (set: ResourceRecordSet): string[] =>
+export const getRecordValues = (set: ResourceRecordSet): string[] =>
   (set.ResourceRecords ?? []).map(({ Value }) => Value ?? '');
 
 /** Formats a record set as it appears in error messages. */
-export const labelOf = ({ Name, Type, SetIdentifier }: RecordSet): string =>
+export const formatRecordSet = ({ Name, Type, SetIdentifier }: RecordSet): string =>
   `[name='${Name}', type='${Type}'${SetIdentifier === undefined ? '' : `, set-identifier='${SetIdentifier}'`}]`;
 
 /** Whether two record sets are identical, as a DELETE requires. The order of values does not matter. */
@@ -91,7 +92,7 @@ export const isSameSet = (a: RecordSet, b: RecordSet): boolean => canonical(a) =
 const canonical = (set: RecordSet): string => {
   const { ResourceRecords: _, AliasTarget: alias, ...rest } = set;
   const target = alias && { ...alias, DNSName: normaliseName(alias.DNSName ?? '') };
-  const members = Object.entries({ ...rest, target, values: valuesOf(set).sort() }).filter(
+  const members = Object.entries({ ...rest, target, values: getRecordValues(set).sort() }).filter(
     ([, value]) => value !== undefined,
   );
   return JSON.stringify(members.sort(([x], [y]) => (x < y ? -1 : 1)));
@@ -101,7 +102,7 @@ const canonical = (set: RecordSet): string => {
  * Lists the rules that a zone would violate after a batch. Only the final state counts, so the order of the changes
  * does not matter.
  */
-export const conflictsIn = (
+export const findZoneConflicts = (
   zone: string,
   after: ReadonlyMap<string, RecordSet>,
   changes: readonly WellFormedChange[],
@@ -116,13 +117,15 @@ export const conflictsIn = (
   ];
 };
 
-const cnameConflicts = (zone: string, { Name, Type }: RecordSet, here: readonly RecordSet[]): string[] => {
-  const said = `RRSet of type ${Type} with DNS name ${Name} is not permitted`;
-  if (Type === 'CNAME' && Name === zone) return [`${said} at apex in zone ${zone}`];
-  if (Type === 'CNAME' && here.some((other) => other.Type !== 'CNAME'))
-    return [`${said} as it conflicts with other records with the same DNS name in zone ${zone}`];
-  if (Type !== 'CNAME' && here.some((other) => other.Type === 'CNAME'))
-    return [`${said} because a conflicting RRSet of type CNAME with the same DNS name already exists in zone ${zone}`];
+const cnameConflicts = (zone: string, { Name, Type }: RecordSet, sameNameSets: readonly RecordSet[]): string[] => {
+  const prefix = `RRSet of type ${Type} with DNS name ${Name} is not permitted`;
+  if (Type === 'CNAME' && Name === zone) return [`${prefix} at apex in zone ${zone}`];
+  if (Type === 'CNAME' && sameNameSets.some((other) => other.Type !== 'CNAME'))
+    return [`${prefix} as it conflicts with other records with the same DNS name in zone ${zone}`];
+  if (Type !== 'CNAME' && sameNameSets.some((other) => other.Type === 'CNAME'))
+    return [
+      `${prefix} because a conflicting RRSet of type CNAME with the same DNS name already exists in zone ${zone}`,
+    ];
   return [];
 };
 

@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import type { Change } from '@aws-sdk/client-route-53';
-import { invalidInput, normalised, type RecordSet, valuesOf } from './record-set.ts';
+import { getRecordValues, invalidInput, normaliseRecordSet, type RecordSet } from './record-set.ts';
 
 /** A syntactically valid change. Whether the zone permits it is checked later, for the whole batch. */
 export interface WellFormedChange {
@@ -9,7 +9,7 @@ export interface WellFormedChange {
 }
 
 /** Rejects malformed requests before the zone is read. */
-export const wellFormed = (changes: readonly Change[]): WellFormedChange[] => {
+export const parseChangeBatch = (changes: readonly Change[]): WellFormedChange[] => {
   if (changes.length === 0)
     throw invalidInput(
       "1 validation error detected: Value '[]' at 'changeBatch.changes' failed to satisfy constraint: Member must have length greater than or equal to 1",
@@ -19,14 +19,14 @@ export const wellFormed = (changes: readonly Change[]): WellFormedChange[] => {
       throw invalidInput(
         `Invalid XML ; cvc-enumeration-valid: Value '${Action}' is not facet-valid with respect to enumeration '[CREATE, DELETE, UPSERT]'. It must be a value from the enumeration.`,
       );
-    const within = `Change with [Action=${Action}, Name=${set.Name}, Type=${set.Type}, SetIdentifier=${set.SetIdentifier ?? null}]`;
+    const changeLabel = `Change with [Action=${Action}, Name=${set.Name}, Type=${set.Type}, SetIdentifier=${set.SetIdentifier ?? null}]`;
     if (!set.Name || !set.Type)
-      throw invalidInput(`Invalid request: Missing field '${set.Name ? 'Type' : 'Name'}' in ${within}`);
-    if (!set.AliasTarget && (set.TTL === undefined || valuesOf(set).length === 0))
+      throw invalidInput(`Invalid request: Missing field '${set.Name ? 'Type' : 'Name'}' in ${changeLabel}`);
+    if (!set.AliasTarget && (set.TTL === undefined || getRecordValues(set).length === 0))
       throw invalidInput(
-        `Invalid request: Expected exactly one of [AliasTarget, all of [TTL, and ResourceRecords], or TrafficPolicyInstanceId], but found none in ${within}`,
+        `Invalid request: Expected exactly one of [AliasTarget, all of [TTL, and ResourceRecords], or TrafficPolicyInstanceId], but found none in ${changeLabel}`,
       );
-    return { action: Action, set: normalised(set) };
+    return { action: Action, set: normaliseRecordSet(set) };
   });
 };
 
@@ -35,7 +35,7 @@ export const wellFormed = (changes: readonly Change[]): WellFormedChange[] => {
  */
 export const valueProblems = (set: RecordSet): string[] => {
   const { Type, Name } = set;
-  const values = valuesOf(set);
+  const values = getRecordValues(set);
   // AWS does not publish the service's own message.
   if (Type === 'CNAME' && values.length > 1)
     return [`RRSet of type ${Type} with DNS name ${Name} must contain exactly one resource record`];

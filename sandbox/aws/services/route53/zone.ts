@@ -10,9 +10,9 @@ import type {
 import { applyBatch, type Sets } from './changes.ts';
 import {
   compareSets,
+  formatRecordSet,
+  getRecordSetKey,
   invalidInput,
-  keyOf,
-  labelOf,
   normaliseName,
   type Position,
   protectedSets,
@@ -60,7 +60,7 @@ export class Zone {
     this.id = properties.id;
     this.name = normaliseName(properties.name);
     this.private = properties.private;
-    this.#sets = new Map(apexSets(this.name).map((set) => [keyOf(set), set]));
+    this.#sets = new Map(apexSets(this.name).map((set) => [getRecordSetKey(set), set]));
     this.#published = { sets: this.#sets, serial: 0 };
   }
 
@@ -82,11 +82,13 @@ export class Zone {
    * servers, where an older state never replaces a newer one.
    */
   change(changes: readonly WellFormedChange[]): () => void {
-    const refused = changes.filter(({ set }) =>
+    const blocked = changes.filter(({ set }) =>
       this.#protections.has(protectionKey({ RecordName: set.Name, RecordType: set.Type })),
     );
-    if (refused.length > 0)
-      throw protectedSets(refused.map(({ set }) => `Resource record set ${labelOf(set)} is protected from changes`));
+    if (blocked.length > 0)
+      throw protectedSets(
+        blocked.map(({ set }) => `Resource record set ${formatRecordSet(set)} is protected from changes`),
+      );
     const sets = applyBatch(this.name, this.#sets, changes);
     this.#serial += 1;
     const serial = this.#serial;
@@ -183,8 +185,8 @@ export const listZones = (zones: readonly Zone[], request: ListHostedZonesReques
 };
 
 /** A size above the maximum is capped. */
-const pageSize = (asked: number | undefined, max: number): number => {
-  const size = Number(asked ?? max);
-  if (!Number.isInteger(size) || size < 1) throw invalidInput(`The input is not valid: MaxItems is ${asked}.`);
+const pageSize = (requested: number | undefined, max: number): number => {
+  const size = Number(requested ?? max);
+  if (!Number.isInteger(size) || size < 1) throw invalidInput(`The input is not valid: MaxItems is ${requested}.`);
   return Math.min(size, max);
 };

@@ -20,7 +20,7 @@ export interface AnonymousReads {
 
 export const anonymousReads = (buckets: Buckets, { network, history }: S3Options): AnonymousReads => {
   const failing = new Set<{ readonly region: string }>();
-  const note = (name: string, region: string): void => {
+  const recordFault = (name: string, region: string): void => {
     history.append({ kind: 'fault', region, name, detail: { region } });
     buckets.changed();
   };
@@ -29,13 +29,13 @@ export const anonymousReads = (buckets: Buckets, { network, history }: S3Options
       const [, name = '', region] = /^(.+)\.s3(?:\.([a-z0-9-]+))?\.amazonaws\.com$/.exec(host) ?? [];
       const bucket = buckets.find(name);
       if (!bucket) return 404;
-      if (network.isDark(bucket.region)) return undefined;
+      if (network.isUnreachable(bucket.region)) return undefined;
       if (region !== bucket.region) return region === undefined ? 307 : 301;
       if ([...failing].some((fault) => fault.region === region)) return 503;
       const key = path.slice(1);
-      const asked = { action: 's3:GetObject', resource: `arn:aws:s3:::${name}/${key}` };
+      const access = { action: 's3:GetObject', resource: `arn:aws:s3:::${name}/${key}` };
       // A caller without permission to list the bucket cannot tell that an object is missing.
-      return buckets.latest(bucket, key)?.content && allowsAnonymous(bucket.policy, address, asked) ? 200 : 403;
+      return buckets.latest(bucket, key)?.content && allowsAnonymous(bucket.policy, address, access) ? 200 : 403;
     },
     onChange: (listener) => {
       buckets.onChange(listener);
@@ -44,9 +44,9 @@ export const anonymousReads = (buckets: Buckets, { network, history }: S3Options
     fail: (region) => {
       const fault = { region };
       failing.add(fault);
-      note('s3:unserved', region);
+      recordFault('s3:unserved', region);
       return () => {
-        if (failing.delete(fault)) note('s3:served', region);
+        if (failing.delete(fault)) recordFault('s3:served', region);
       };
     },
   };

@@ -2,10 +2,10 @@ import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
 import type { Authorize } from '../../../iam.ts';
 import type { Network } from '../../../network.ts';
-import { onceNetworkMeets } from '../../once-network-meets.ts';
-import type { Content } from './content.ts';
+import { onNetworkCondition } from '../../on-network-condition.ts';
+import type { ObjectContent } from './content.ts';
 import type { BucketPolicy } from './policy.ts';
-import { type Copy, mayCopy, type ReplicationRule } from './replication.ts';
+import { isReplicationAllowed, type PendingReplication, type ReplicationRule } from './replication.ts';
 
 export interface S3Options {
   readonly clock: Clock;
@@ -23,13 +23,13 @@ export interface S3Delays {
 }
 
 /** "Most objects replicate within 15 minutes", and usually in seconds (user guide "Replicating objects"). */
-const usualS3Delays: Readonly<S3Delays> = { replication: 15_000 };
+const defaultS3Delays: Readonly<S3Delays> = { replication: 15_000 };
 
 /** An object version. A version without content is a delete marker. */
 export interface Version {
   readonly id: string;
   readonly at: number;
-  readonly content?: Content;
+  readonly content?: ObjectContent;
   readonly contentType?: string;
 }
 
@@ -57,7 +57,7 @@ export class Buckets {
 
   constructor(options: S3Options) {
     this.#options = options;
-    this.delays = { ...usualS3Delays, ...options.delays };
+    this.delays = { ...defaultS3Delays, ...options.delays };
   }
 
   get all(): readonly Bucket[] {
@@ -70,8 +70,8 @@ export class Buckets {
 
   /** Creates the bucket, or updates its settings and keeps its objects. */
   set(name: string, settings: Partial<Bucket> & Pick<Bucket, 'region'>): void {
-    const made = { versioned: false, replication: [], createdAt: this.#options.clock.now(), policy: [] };
-    const before = this.#buckets.get(name) ?? { ...made, objects: new Map() };
+    const defaults = { versioned: false, replication: [], createdAt: this.#options.clock.now(), policy: [] };
+    const before = this.#buckets.get(name) ?? { ...defaults, objects: new Map() };
     const bucket = { ...before, ...settings, name };
     for (const rule of bucket.replication)
       if (!bucket.versioned || !this.find(rule.bucket)?.versioned)
@@ -122,20 +122,20 @@ export class Buckets {
    * Replicates a version after the replication delay, once the two Regions can reach each other. Replicas are not
    * replicated again.
    */
-  #replicate(copy: Copy): void {
+  #replicate(copy: PendingReplication): void {
     const { bucket, key, version, rule } = copy;
     const { clock, network, history } = this.#options;
     clock.after(this.delays.replication, () => {
       const target = this.#buckets.get(rule.bucket);
       if (!target) return;
       const arrive = (): void => {
-        const isAllowed = mayCopy(this.#options, copy);
+        const isAllowed = isReplicationAllowed(this.#options, copy);
         if (isAllowed) this.#add(target, key, version);
         const detail = { bucket: target.name, key, deleted: version.content === undefined };
         const name = isAllowed ? 's3:replicated' : 's3:replication-failed';
         history.append({ kind: 'effect', region: target.region, name, detail });
       };
-      onceNetworkMeets({ network }, () => network.reaches(bucket.region, target.region), arrive);
+      onNetworkCondition({ network }, () => network.reaches(bucket.region, target.region), arrive);
     });
   }
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 
 /** The content of an object. It is immutable, so all copies of an object share one value regardless of size. */
-export interface Content {
+export interface ObjectContent {
   readonly size: number;
   /** The MD5 digest, which S3 uses as the ETag for single-part uploads. */
   readonly etag: string;
@@ -13,14 +13,14 @@ export interface Content {
 
 const quoted = (digest: string): string => `"${digest}"`;
 
-export const contentOf = (bytes: Uint8Array): Content => ({
+export const contentFromBytes = (bytes: Uint8Array): ObjectContent => ({
   size: bytes.byteLength,
   etag: quoted(createHash('md5').update(bytes).digest('hex')),
   bytes: () => bytes,
 });
 
 /** Creates content that is backed by a file. The file must not be modified afterwards. */
-export const contentOfFile = async (file: string): Promise<Content> => {
+export const contentFromFile = async (file: string): Promise<ObjectContent> => {
   const digest = createHash('md5');
   for await (const chunk of createReadStream(file, { highWaterMark: 1024 * 1024 })) digest.update(chunk);
   return {

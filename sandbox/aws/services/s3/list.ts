@@ -7,26 +7,26 @@ import type {
 } from '@aws-sdk/client-s3';
 import type { Call } from '../../service.ts';
 import type { Buckets } from './buckets.ts';
-import { bucketOf, refusals } from './objects.ts';
+import { getRegionalBucket, s3Errors } from './objects.ts';
 
 /** Lists keys in byte order. The token is the last key returned. Folders are keys truncated at the delimiter. */
 export const listObjects =
   (buckets: Buckets) =>
   (input: ListObjectsV2Request, call: Call): Partial<ListObjectsV2CommandOutput> => {
     const { Bucket, Prefix = '', Delimiter, MaxKeys = 1000, StartAfter = '', ContinuationToken } = input;
-    const bucket = bucketOf(buckets, Bucket, call);
-    const folderOf = (key: string): string | undefined => {
+    const bucket = getRegionalBucket(buckets, Bucket, call);
+    const getFolder = (key: string): string | undefined => {
       const end = Delimiter ? key.indexOf(Delimiter, Prefix.length) : -1;
       return end < 0 ? undefined : key.slice(0, end + 1);
     };
     const after = ContinuationToken ? Buffer.from(ContinuationToken, 'base64url').toString() : StartAfter;
     const keys = [...bucket.objects.keys()]
       .filter((key) => key.startsWith(Prefix) && buckets.latest(bucket, key)?.content)
-      .map((key) => folderOf(key) ?? key);
+      .map((key) => getFolder(key) ?? key);
     const entries = [...new Set(keys)].filter((key) => key > after).sort();
-    const told = entries.slice(0, Math.min(MaxKeys, 1000));
-    const isTruncated = told.length < entries.length;
-    const contents = told.flatMap((key) => {
+    const page = entries.slice(0, Math.min(MaxKeys, 1000));
+    const isTruncated = page.length < entries.length;
+    const contents = page.flatMap((key) => {
       const { content, at } = buckets.latest(bucket, key) ?? {};
       if (!content || at === undefined) return [];
       return [
@@ -42,12 +42,12 @@ export const listObjects =
     return {
       Name: bucket.name,
       Prefix,
-      KeyCount: told.length,
+      KeyCount: page.length,
       MaxKeys,
       IsTruncated: isTruncated,
       Contents: contents,
-      CommonPrefixes: told.filter((key) => folderOf(key) === key).map((folder) => ({ Prefix: folder })),
-      ...(isTruncated && { NextContinuationToken: Buffer.from(told.at(-1) ?? '').toString('base64url') }),
+      CommonPrefixes: page.filter((key) => getFolder(key) === key).map((folder) => ({ Prefix: folder })),
+      ...(isTruncated && { NextContinuationToken: Buffer.from(page.at(-1) ?? '').toString('base64url') }),
     };
   };
 
@@ -56,7 +56,7 @@ export const getBucketLocation =
   (buckets: Buckets) =>
   ({ Bucket }: GetBucketLocationRequest): Partial<GetBucketLocationCommandOutput> => {
     const bucket = buckets.find(Bucket ?? '');
-    if (!bucket) throw refusals.noBucket();
+    if (!bucket) throw s3Errors.noBucket();
     return bucket.region === 'us-east-1' ? {} : { LocationConstraint: bucket.region as 'us-west-2' };
   };
 

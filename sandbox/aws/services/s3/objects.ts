@@ -7,10 +7,10 @@ import type {
 } from '@aws-sdk/client-s3';
 import { AwsError, type Call } from '../../service.ts';
 import type { Bucket, Buckets, Version } from './buckets.ts';
-import { type Content, contentOf } from './content.ts';
+import { contentFromBytes, type ObjectContent } from './content.ts';
 
 /** https://docs.aws.amazon.com/AmazonS3/latest/API/ErrorResponses.html */
-export const refusals = {
+export const s3Errors = {
   noBucket: () => new AwsError('NoSuchBucket', 'The specified bucket does not exist', { status: 404 }),
   noKey: () => new AwsError('NoSuchKey', 'The specified key does not exist.', { status: 404 }),
   /** A HEAD response has no body, so the SDK names the error after its status. */
@@ -30,22 +30,26 @@ export const refusals = {
 };
 
 /** Returns the bucket. Rejects a request that was sent to a Region other than the bucket's. */
-export const bucketOf = (buckets: Buckets, name: string | undefined, { region }: Pick<Call, 'region'>): Bucket => {
+export const getRegionalBucket = (
+  buckets: Buckets,
+  name: string | undefined,
+  { region }: Pick<Call, 'region'>,
+): Bucket => {
   const bucket = buckets.find(name ?? '');
-  if (!bucket) throw refusals.noBucket();
-  if (bucket.region !== region) throw refusals.elsewhere(bucket);
+  if (!bucket) throw s3Errors.noBucket();
+  if (bucket.region !== region) throw s3Errors.elsewhere(bucket);
   return bucket;
 };
 
 /** The request as the front end passes it on, with the body fully read. */
-type Put = Omit<PutObjectRequest, 'Body'> & { readonly Body?: Uint8Array };
+type BufferedPutRequest = Omit<PutObjectRequest, 'Body'> & { readonly Body?: Uint8Array };
 
 export const putObject =
   (buckets: Buckets) =>
-  ({ Bucket, Key = '', Body = new Uint8Array(), IfNoneMatch, ContentType }: Put, call: Call) => {
-    const bucket = bucketOf(buckets, Bucket, call);
-    if (IfNoneMatch === '*' && buckets.latest(bucket, Key)?.content) throw refusals.exists();
-    const content = contentOf(Body);
+  ({ Bucket, Key = '', Body = new Uint8Array(), IfNoneMatch, ContentType }: BufferedPutRequest, call: Call) => {
+    const bucket = getRegionalBucket(buckets, Bucket, call);
+    if (IfNoneMatch === '*' && buckets.latest(bucket, Key)?.content) throw s3Errors.exists();
+    const content = contentFromBytes(Body);
     const type = ContentType === undefined ? {} : { contentType: ContentType };
     const { id } = buckets.write(bucket, Key, { content, ...type });
     return { ETag: content.etag, ServerSideEncryption: 'AES256', ...versionId(bucket, id) };
@@ -54,7 +58,7 @@ export const putObject =
 export const headObject =
   (buckets: Buckets) =>
   (input: GetObjectRequest, call: Call): Partial<HeadObjectCommandOutput> => {
-    const { bucket, version, content } = found(buckets, input, { call, missing: refusals.notFound });
+    const { bucket, version, content } = findObject(buckets, input, { call, missing: s3Errors.notFound });
     return {
       ContentLength: content.size,
       ETag: content.etag,
@@ -67,12 +71,12 @@ export const headObject =
   };
 
 export const getObject = (buckets: Buckets) => (input: GetObjectRequest, call: Call) => {
-  const { content } = found(buckets, input, { call, missing: refusals.noKey });
+  const { content } = findObject(buckets, input, { call, missing: s3Errors.noKey });
   const [, from, to] = /^bytes=(\d+)-(\d*)$/.exec(input.Range ?? '') ?? [];
   const head = headObject(buckets)(input, call);
   if (from === undefined) return { ...head, Body: content.bytes() };
   const [start, end] = [Number(from), Math.min(Number(to || content.size), content.size - 1)];
-  if (start > end) throw refusals.range();
+  if (start > end) throw s3Errors.range();
   const Body = content.bytes().subarray(start, end + 1);
   return { ...head, Body, ContentLength: Body.byteLength, ContentRange: `bytes ${start}-${end}/${content.size}` };
 };
@@ -81,10 +85,10 @@ export const getObject = (buckets: Buckets) => (input: GetObjectRequest, call: C
 export const deleteObject =
   (buckets: Buckets) =>
   ({ Bucket, Key = '', VersionId }: DeleteObjectRequest, call: Call): Partial<DeleteObjectCommandOutput> => {
-    const bucket = bucketOf(buckets, Bucket, call);
+    const bucket = getRegionalBucket(buckets, Bucket, call);
     if (VersionId !== undefined) {
-      const left = (bucket.objects.get(Key) ?? []).filter(({ id }) => id !== VersionId);
-      if (left.length > 0) bucket.objects.set(Key, left);
+      const remaining = (bucket.objects.get(Key) ?? []).filter(({ id }) => id !== VersionId);
+      if (remaining.length > 0) bucket.objects.set(Key, remaining);
       else bucket.objects.delete(Key);
       return { VersionId };
     }
@@ -98,14 +102,14 @@ const versionId = ({ versioned }: Bucket, VersionId: string) => (versioned ? { V
  * A caller without permission to list the bucket gets AccessDenied for a missing object, and so cannot tell that it is
  * missing.
  */
-const found = (
+const findObject = (
   buckets: Buckets,
   { Bucket, Key = '', VersionId }: GetObjectRequest,
   { call, missing }: { readonly call: Call; readonly missing: () => AwsError },
-): { bucket: Bucket; version: Version; content: Content } => {
-  const bucket = bucketOf(buckets, Bucket, call);
+): { bucket: Bucket; version: Version; content: ObjectContent } => {
+  const bucket = getRegionalBucket(buckets, Bucket, call);
   const versions = bucket.objects.get(Key) ?? [];
   const version = VersionId === undefined ? versions.at(-1) : versions.find(({ id }) => id === VersionId);
   if (version?.content) return { bucket, version, content: version.content };
-  throw call.allows(`arn:aws:s3:::${bucket.name}`, 's3:ListBucket') ? missing() : refusals.denied();
+  throw call.allows(`arn:aws:s3:::${bucket.name}`, 's3:ListBucket') ? missing() : s3Errors.denied();
 };

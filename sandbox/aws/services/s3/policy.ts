@@ -1,8 +1,8 @@
 import { BlockList } from 'node:net';
 import { conditionsHold } from '../../../iam/conditions.ts';
-import { matchesAction, matchesResource, type Statement, statementsOf } from '../../../iam/policy.ts';
+import { matchesAction, matchesResource, parsePolicyDocument, type Statement } from '../../../iam/policy.ts';
 
-interface Granted extends Statement {
+interface BucketGrant extends Statement {
   readonly services: readonly string[];
   /** Whether the statement allows any principal, including unsigned requests. */
   readonly isAnonymous: boolean;
@@ -12,24 +12,24 @@ interface Granted extends Statement {
  * The access that a bucket grants to AWS services and anonymous callers, in addition to the permissions of the
  * account's roles.
  */
-export type BucketPolicy = readonly Granted[];
+export type BucketPolicy = readonly BucketGrant[];
 
 /**
  * Parses a bucket policy. The sandbox honours statements that allow AWS services, or anyone from specific IP addresses.
  * It ignores a `Deny` for requests without TLS, which never applies in the sandbox. Any other statement throws.
  */
-export const bucketPolicyOf = (document: unknown): BucketPolicy => {
+export const parseBucketPolicy = (document: unknown): BucketPolicy => {
   const raw = [Object(document).Statement].flat().map((statement): Record<string, unknown> => Object(statement));
-  const statements = statementsOf({ Statement: raw.map(({ Principal: _, ...rest }) => rest) }, 'bucket policy');
+  const statements = parsePolicyDocument({ Statement: raw.map(({ Principal: _, ...rest }) => rest) }, 'bucket policy');
   return statements.flatMap((statement, index) => {
     const { Principal } = raw[index] ?? {};
     const services = [Object(Principal).Service ?? []].flat().map(String);
-    if (statement.effect === 'Deny' && needsTls(statement)) return [];
-    const isAnonymous = (Principal === '*' || Object(Principal).AWS === '*') && isForFewAddresses(statement);
+    if (statement.effect === 'Deny' && matchesInsecureTransport(statement)) return [];
+    const isAnonymous = (Principal === '*' || Object(Principal).AWS === '*') && isRestrictedByIp(statement);
     if (statement.effect === 'Allow' && (services.length > 0 || isAnonymous))
       return [{ ...statement, services, isAnonymous }];
-    const what = `${statement.effect} for ${JSON.stringify(Principal)}`;
-    throw new Error(`PolicyDocument: the sandbox does not support statement ${statement.sid ?? index + 1}, ${what}`);
+    const summary = `${statement.effect} for ${JSON.stringify(Principal)}`;
+    throw new Error(`PolicyDocument: the sandbox does not support statement ${statement.sid ?? index + 1}, ${summary}`);
   });
 };
 
@@ -37,14 +37,14 @@ export const bucketPolicyOf = (document: unknown): BucketPolicy => {
  * Block Public Access rejects a policy that allows anyone, unless its IP ranges are no broader than /8.
  * https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html
  */
-const isForFewAddresses = ({ conditions }: Statement): boolean =>
+const isRestrictedByIp = ({ conditions }: Statement): boolean =>
   conditions.length === 1 &&
   conditions.every(
     ({ operator, key, values }) =>
       `${operator} ${key}` === 'IpAddress aws:SourceIp' && values.every((range) => Number(range.split('/')[1]) >= 8),
   );
 
-const needsTls = ({ conditions }: Statement): boolean =>
+const matchesInsecureTransport = ({ conditions }: Statement): boolean =>
   conditions.length === 1 &&
   conditions.every(({ operator, key, values }) => `${operator} ${key} ${values}` === 'Bool aws:SecureTransport false');
 
@@ -54,29 +54,29 @@ const needsTls = ({ conditions }: Statement): boolean =>
  */
 const conditions = { 'aws:SecureTransport': 'true', 'aws:PrincipalIsAWSService': 'true' };
 
-interface Asked {
+interface AccessRequest {
   readonly action: string;
   readonly resource: string;
 }
 
-export const allowsService = (policy: BucketPolicy, service: string, asked: Asked): boolean =>
+export const allowsService = (policy: BucketPolicy, service: string, request: AccessRequest): boolean =>
   policy.some(
     (statement) =>
       statement.services.includes(service) &&
-      covers(statement, asked) &&
+      covers(statement, request) &&
       conditionsHold(statement.conditions, conditions) === true,
   );
 
 /** Whether an unsigned request is allowed from this IPv4 address. */
-export const allowsAnonymous = (policy: BucketPolicy, address: string, asked: Asked): boolean =>
+export const allowsAnonymous = (policy: BucketPolicy, address: string, request: AccessRequest): boolean =>
   policy.some(
     (statement) =>
       statement.isAnonymous &&
-      covers(statement, asked) &&
+      covers(statement, request) &&
       statement.conditions.every(({ values }) => isInRanges(address, values)),
   );
 
-const covers = ({ actions, resources }: Statement, { action, resource }: Asked): boolean =>
+const covers = ({ actions, resources }: Statement, { action, resource }: AccessRequest): boolean =>
   actions.patterns.some((pattern) => matchesAction(pattern, action)) !== actions.negated &&
   resources.patterns.some((pattern) => matchesResource(pattern, resource, conditions)) !== resources.negated;
 

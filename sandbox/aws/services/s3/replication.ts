@@ -11,7 +11,7 @@ export interface ReplicationRule {
 }
 
 /** An object version that is being replicated to another bucket. */
-export interface Copy {
+export interface PendingReplication {
   readonly bucket: Bucket;
   readonly key: string;
   readonly version: Version;
@@ -19,9 +19,9 @@ export interface Copy {
 }
 
 /** https://docs.aws.amazon.com/AmazonS3/latest/userguide/setting-repl-config-perm-overview.html */
-export const mayCopy = (
+export const isReplicationAllowed = (
   { authorize, account }: { readonly authorize: Authorize; readonly account: string },
-  { bucket, key, version, rule }: Copy,
+  { bucket, key, version, rule }: PendingReplication,
 ): boolean => {
   const conditions = { 's3:ResourceAccount': account };
   const allows = (action: string, name: string): boolean =>

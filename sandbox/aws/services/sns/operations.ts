@@ -7,18 +7,25 @@ import type {
 import type { History } from '../../../history.ts';
 import { AwsError, type Call, type Service } from '../../service.ts';
 import type { Sns } from '../sns.ts';
-import { type Content, checkPublish, checkTopicPolicy, defaultPolicy, invalid, type Topic } from './publication.ts';
+import {
+  checkPublish,
+  checkTopicPolicy,
+  defaultPolicy,
+  invalid,
+  type MessageContent,
+  type Topic,
+} from './publication.ts';
 
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
-const page = <Item>(items: readonly Item[], token: string | undefined) => {
+const paginate = <Item>(items: readonly Item[], token: string | undefined) => {
   const start = token === undefined ? 0 : Number(token);
   if (!Number.isInteger(start) || start < 0) throw invalid('NextToken');
-  const end = start + PAGE;
+  const end = start + PAGE_SIZE;
   return { items: items.slice(start, end), ...(end < items.length && { NextToken: String(end) }) };
 };
 
-const attributesOf = ({ arn, policy, subscriptions }: Topic, account: string): Record<string, string> => ({
+const getTopicAttributes = ({ arn, policy, subscriptions }: Topic, account: string): Record<string, string> => ({
   TopicArn: arn,
   Owner: account,
   Policy: JSON.stringify(policy ?? defaultPolicy(arn, account)),
@@ -27,16 +34,16 @@ const attributesOf = ({ arn, policy, subscriptions }: Topic, account: string): R
   SubscriptionsPending: '0',
 });
 
-interface Parts {
+interface OperationDependencies {
   readonly account: string;
   readonly topics: () => readonly Topic[];
   /** Accepts a message and returns its id. */
-  readonly accept: (topic: Topic, content: Content) => string;
+  readonly accept: (topic: Topic, content: MessageContent) => string;
 }
 
 /** The SNS operations that the sandbox supports. */
-export const createOperations = ({ account, topics, accept }: Parts): Service['operations'] => {
-  const topicOf = (arn: string | undefined, { region }: Call, member = 'TopicArn'): Topic => {
+export const createOperations = ({ account, topics, accept }: OperationDependencies): Service['operations'] => {
+  const resolveTopic = (arn: string | undefined, { region }: Call, member = 'TopicArn'): Topic => {
     if (!arn) throw invalid(`${member} Reason: no value for required parameter`);
     const [prefix, partition, service, topicRegion, owner] = arn.split(':');
     if (`${prefix}:${partition}:${service}` !== 'arn:aws:sns' || topicRegion !== region || !owner)
@@ -50,16 +57,16 @@ export const createOperations = ({ account, topics, accept }: Parts): Service['o
     Publish: (input: PublishCommandInput, call) => {
       if (input.PhoneNumber) throw invalid('PhoneNumber Reason: the sandbox only publishes to topics');
       const content = checkPublish(input);
-      const topic = topicOf(input.TopicArn ?? input.TargetArn, call, 'TopicArn or TargetArn');
+      const topic = resolveTopic(input.TopicArn ?? input.TargetArn, call, 'TopicArn or TargetArn');
       return { MessageId: accept(topic, content) };
     },
     ListTopics: ({ NextToken }: ListTopicsCommandInput, { region }) => {
-      const here = topics().filter((topic) => topic.region === region);
-      const { items, ...next } = page(here, NextToken);
+      const regionTopics = topics().filter((topic) => topic.region === region);
+      const { items, ...next } = paginate(regionTopics, NextToken);
       return { Topics: items.map(({ arn }) => ({ TopicArn: arn })), ...next };
     },
     ListSubscriptionsByTopic: ({ TopicArn, NextToken }: ListSubscriptionsByTopicCommandInput, call) => {
-      const { items, ...next } = page(topicOf(TopicArn, call).subscriptions, NextToken);
+      const { items, ...next } = paginate(resolveTopic(TopicArn, call).subscriptions, NextToken);
       const Subscriptions = items.map(({ arn, protocol, endpoint }) => ({
         SubscriptionArn: arn,
         Owner: account,
@@ -70,7 +77,7 @@ export const createOperations = ({ account, topics, accept }: Parts): Service['o
       return { Subscriptions, ...next };
     },
     GetTopicAttributes: ({ TopicArn }: GetTopicAttributesCommandInput, call) => ({
-      Attributes: attributesOf(topicOf(TopicArn, call), account),
+      Attributes: getTopicAttributes(resolveTopic(TopicArn, call), account),
     }),
   };
 };
@@ -82,16 +89,16 @@ export interface Topics extends Pick<Sns, 'ensureTopic' | 'setTopicPolicy' | 'su
   readonly all: () => readonly Topic[];
 }
 
-interface TopicParts {
+interface TopicDependencies {
   readonly history: History;
   readonly account: string;
   readonly uuid: () => string;
 }
 
 /** The topics in all Regions. Every change is recorded in the history as an effect. */
-export const createTopics = ({ history, account, uuid }: TopicParts): Topics => {
+export const createTopics = ({ history, account, uuid }: TopicDependencies): Topics => {
   const topics = new Map<string, Topic>();
-  const existing = (arn: string): Topic => {
+  const getTopic = (arn: string): Topic => {
     const topic = topics.get(arn);
     if (!topic) throw noSuchTopic();
     return topic;
@@ -112,12 +119,12 @@ export const createTopics = ({ history, account, uuid }: TopicParts): Topics => 
     },
     setTopicPolicy: (topicArn, policy) => {
       checkTopicPolicy(policy, topicArn);
-      update({ ...existing(topicArn), policy }, 'SetTopicAttributes');
+      update({ ...getTopic(topicArn), policy }, 'SetTopicAttributes');
     },
     subscribe: (topicArn, { protocol, endpoint }) => {
-      const topic = existing(topicArn);
-      const known = topic.subscriptions.find((other) => other.protocol === protocol && other.endpoint === endpoint);
-      if (known) return known.arn;
+      const topic = getTopic(topicArn);
+      const duplicate = topic.subscriptions.find((other) => other.protocol === protocol && other.endpoint === endpoint);
+      if (duplicate) return duplicate.arn;
       const arn = `${topicArn}:${uuid()}`;
       const subscription = { arn, protocol, endpoint };
       update({ ...topic, subscriptions: [...topic.subscriptions, subscription] }, 'Subscribe');

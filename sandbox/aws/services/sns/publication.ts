@@ -3,16 +3,16 @@ import * as z from 'zod';
 import { type Conditions, conditionsHold } from '../../../iam/conditions.ts';
 import { matchesAction, matchesResource } from '../../../iam/policy.ts';
 import { AwsError } from '../../service.ts';
-import type { PublicationRight } from '../sns.ts';
+import type { PublishPermission } from '../sns.ts';
 
-export interface Content {
+export interface MessageContent {
   readonly subject?: string;
   readonly message: string;
 }
 
 const MAX_BYTES = 262_144;
 
-export const invalid = (what: string): AwsError => new AwsError('InvalidParameter', `Invalid parameter: ${what}`);
+export const invalid = (detail: string): AwsError => new AwsError('InvalidParameter', `Invalid parameter: ${detail}`);
 
 /** "UTF-8 text with no line breaks or control characters, and less than 100 characters long" (Publish). */
 export const checkSubject = (subject: string | undefined): void => {
@@ -23,7 +23,7 @@ export const checkSubject = (subject: string | undefined): void => {
 };
 
 /** Validates a Publish request as the service does. Returns the message and the subject. */
-export const checkPublish = (input: PublishCommandInput): Content => {
+export const checkPublish = (input: PublishCommandInput): MessageContent => {
   if (!input.Message) throw invalid('Empty message');
   if (Buffer.byteLength(input.Message) > MAX_BYTES) throw invalid('Message too long');
   checkSubject(input.Subject);
@@ -75,7 +75,7 @@ export const defaultPolicy = (topicArn: string, account: string) => ({
   ],
 });
 
-const texts = z
+const stringList = z
   .union([z.string(), z.boolean().transform(String), z.array(z.string())])
   .transform((value) => [value].flat());
 
@@ -84,11 +84,11 @@ const Statement = z.strictObject({
   Effect: z.enum(['Allow', 'Deny']),
   Principal: z.union([
     z.literal('*').transform((): Record<string, string[]> => ({ AWS: ['*'] })),
-    z.record(z.string(), texts),
+    z.record(z.string(), stringList),
   ]),
-  Action: texts,
-  Resource: texts,
-  Condition: z.record(z.string(), z.record(z.string(), texts)).default({}),
+  Action: stringList,
+  Resource: stringList,
+  Condition: z.record(z.string(), z.record(z.string(), stringList)).default({}),
 });
 
 const asList = (value: unknown): unknown => (Array.isArray(value) ? value : [value]);
@@ -103,7 +103,7 @@ export const checkTopicPolicy = (policy: unknown, topicArn: string): void => {
   if (error) throw new TypeError(`policy of ${topicArn}: ${z.prettifyError(error)}`);
 };
 
-const requestOf = ({ sourceArn, sourceAccount, servicePrincipal }: PublicationRight): Conditions => ({
+const toConditionKeys = ({ sourceArn, sourceAccount, servicePrincipal }: PublishPermission): Conditions => ({
   'aws:SourceArn': sourceArn,
   'aws:SourceAccount': sourceAccount,
   'aws:SourceOwner': sourceAccount,
@@ -116,20 +116,20 @@ const requestOf = ({ sourceArn, sourceAccount, servicePrincipal }: PublicationRi
  * Whether a service is allowed to publish for this source. An explicit deny takes precedence over any allow, and the
  * default is to deny. If a condition cannot be evaluated, a Deny applies but an Allow does not.
  */
-export const allowsPublication = (policy: unknown, right: PublicationRight): boolean => {
-  const request = requestOf(right);
-  const applying = Policy.parse(policy).Statement.filter(({ Effect, Principal, Action, Resource, Condition }) => {
+export const allowsPublication = (policy: unknown, permission: PublishPermission): boolean => {
+  const request = toConditionKeys(permission);
+  const applicable = Policy.parse(policy).Statement.filter(({ Effect, Principal, Action, Resource, Condition }) => {
     const { AWS = [], Service = [] } = Principal;
     const conditions = Object.entries(Condition).flatMap(([operator, block]) =>
       Object.entries(block).map(([key, values]) => ({ operator, key, values })),
     );
-    const held = conditionsHold(conditions, request);
+    const conditionResult = conditionsHold(conditions, request);
     return (
-      (AWS.includes('*') || Service.includes(right.servicePrincipal)) &&
+      (AWS.includes('*') || Service.includes(permission.servicePrincipal)) &&
       Action.some((pattern) => matchesAction(pattern, 'sns:Publish')) &&
-      Resource.some((pattern) => matchesResource(pattern, right.topicArn, request)) &&
-      (typeof held === 'boolean' ? held : Effect === 'Deny')
+      Resource.some((pattern) => matchesResource(pattern, permission.topicArn, request)) &&
+      (typeof conditionResult === 'boolean' ? conditionResult : Effect === 'Deny')
     );
   });
-  return applying.length > 0 && applying.every(({ Effect }) => Effect === 'Allow');
+  return applicable.length > 0 && applicable.every(({ Effect }) => Effect === 'Allow');
 };

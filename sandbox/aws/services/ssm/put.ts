@@ -16,47 +16,47 @@ const TIERS_PAGE =
 export const putVersion = (
   existing: StoredParameter | undefined,
   request: PutParameterRequest,
-  at: { name: string; arn: string; now: number; by: string },
+  context: { name: string; arn: string; now: number; by: string },
 ): StoredParameter => {
-  refuseBadRequest(request);
-  refuseBadName(at.name);
+  validateRequest(request);
+  validateName(context.name);
   if (existing && !request.Overwrite) throw alreadyExists();
 
   const before = existing && currentVersion(existing);
   const value = String(request.Value);
-  const type = typeOf(request, before);
+  const type = resolveType(request, before);
   const version: Version = {
     number: (before?.number ?? 0) + 1,
     value,
     type,
-    tier: tierOf(request, before, Buffer.byteLength(value)),
+    tier: resolveTier(request, before, Buffer.byteLength(value)),
     dataType: request.DataType ?? before?.dataType ?? 'text',
-    modifiedAt: at.now,
-    modifiedBy: at.by,
+    modifiedAt: context.now,
+    modifiedBy: context.by,
     description: request.Description ?? before?.description,
     keyId: type === 'SecureString' ? (request.KeyId ?? before?.keyId ?? 'alias/aws/ssm') : undefined,
   };
   const kept = (existing?.versions ?? []).slice(-(VERSIONS_KEPT - 1));
-  return { name: at.name, arn: at.arn, versions: [...kept, version] };
+  return { name: context.name, arn: context.arn, versions: [...kept, version] };
 };
 
-const refuseBadRequest = ({ Value, Type }: PutParameterRequest): void => {
+const validateRequest = ({ Value, Type }: PutParameterRequest): void => {
   if (!Value) throw constraint('value', '', 'have length greater than or equal to 1.');
   if (Type !== undefined && !TYPES.includes(Type))
     throw constraint('type', Type, `satisfy enum value set: [${TYPES.join(', ')}]`);
 };
 
-const typeOf = ({ Type }: PutParameterRequest, before: Version | undefined): ParameterType => {
+const resolveType = ({ Type }: PutParameterRequest, before: Version | undefined): ParameterType => {
   if (!before && !Type) throw validation('A parameter type is required when you create a parameter.');
   if (before && Type && Type !== before.type) throw typeMismatch();
   return Type ?? before?.type ?? 'String';
 };
 
-const tierOf = ({ Tier }: PutParameterRequest, before: Version | undefined, bytes: number): ParameterTier => {
+const resolveTier = ({ Tier }: PutParameterRequest, before: Version | undefined, bytes: number): ParameterTier => {
   if (bytes > ADVANCED_BYTES)
     throw validation(`Advanced tier parameters support a maximum parameter value of ${ADVANCED_BYTES} characters.`);
-  const grows = Tier === 'Intelligent-Tiering' && bytes > STANDARD_BYTES;
-  if (Tier === 'Advanced' || before?.tier === 'Advanced' || grows) return 'Advanced';
+  const needsUpgrade = Tier === 'Intelligent-Tiering' && bytes > STANDARD_BYTES;
+  if (Tier === 'Advanced' || before?.tier === 'Advanced' || needsUpgrade) return 'Advanced';
   if (bytes > STANDARD_BYTES)
     throw validation(
       `Standard tier parameters support a maximum parameter value of ${STANDARD_BYTES} characters. To create a larger parameter value, upgrade the parameter to use the advanced-parameter tier. For more information, see ${TIERS_PAGE}`,
@@ -64,23 +64,23 @@ const tierOf = ({ Tier }: PutParameterRequest, before: Version | undefined, byte
   return 'Standard';
 };
 
-const PARTS = /^\/?[A-Za-z0-9_.-]+(\/[A-Za-z0-9_.-]+)*$/;
-const RULE =
+const NAME_PATTERN = /^\/?[A-Za-z0-9_.-]+(\/[A-Za-z0-9_.-]+)*$/;
+const NAME_RULE =
   'Parameter name: can\'t be prefixed with "ssm" (case-insensitive). If formed as a path, it can consist of sub-paths divided by slash symbol; each sub-path can be formed as a mix of letters, numbers and the following 3 symbols .-_';
 const PATH_RULE =
   'The parameter doesn\'t meet the parameter name requirements. The parameter name must begin with a forward slash "/". It can\'t be prefixed with "aws" or "ssm" (case-insensitive). It must use only letters, numbers, or the following symbols: . (period), - (hyphen), _ (underscore). Special characters are not allowed. All sub-paths, if specified, must use the forward slash symbol "/". Valid example: /get/parameters2-/by1./path0_.';
 
 /** Rejects a name that PutParameter would reject, with the same message as Parameter Store. */
-const refuseBadName = (name: string): void => {
+const validateName = (name: string): void => {
   const bare = name.replace(/^\//, '');
-  if (/^(aws|ssm)/i.test(bare) || !PARTS.test(name)) throw validation(RULE);
+  if (/^(aws|ssm)/i.test(bare) || !NAME_PATTERN.test(name)) throw validation(NAME_RULE);
   if (bare.includes('/') && !name.startsWith('/')) throw validation('Parameter name must be a fully qualified name.');
 };
 
 /** Rejects a path that GetParametersByPath would reject. */
-export const refuseBadPath = (path: string): void => {
+export const validateParameterPath = (path: string): void => {
   if (path === '/') return;
-  if (!path.startsWith('/') || !PARTS.test(path.replace(/\/$/, ''))) throw validation(PATH_RULE);
+  if (!path.startsWith('/') || !NAME_PATTERN.test(path.replace(/\/$/, ''))) throw validation(PATH_RULE);
 };
 
 /** Whether a parameter is directly under a path, or at any depth if `recursive` is set. */

@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto';
 import type { Parameter, ParameterHistory, ParameterMetadata, PutParameterRequest } from '@aws-sdk/client-ssm';
 import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
-import { type Call, causeOf } from '../../service.ts';
+import { type Call, describeEffectCause } from '../../service.ts';
 import type { Events } from '../events.ts';
 import { notFound, parseReference, putVersion, versionNotFound } from './put.ts';
 import { currentVersion, type StoredParameter, type Version } from './versions.ts';
 
 /** `arn:aws:ssm:<region>:<account>:parameter/<name>`, with a single slash whether or not the name starts with one. */
-const parameterArn = (name: string, place: { region: string; account: string }): string =>
-  `arn:aws:ssm:${place.region}:${place.account}:parameter${name.startsWith('/') ? '' : '/'}${name}`;
+const parameterArn = (name: string, scope: { region: string; account: string }): string =>
+  `arn:aws:ssm:${scope.region}:${scope.account}:parameter${name.startsWith('/') ? '' : '/'}${name}`;
 
 /** A parameter as the Get operations return it. A SecureString stays encrypted unless decryption was requested. */
 export const toParameter = (
@@ -19,7 +19,7 @@ export const toParameter = (
 ): Parameter => ({
   Name: name,
   Type: version.type,
-  Value: version.type === 'SecureString' && !decrypt ? sealed(version.value) : version.value,
+  Value: version.type === 'SecureString' && !decrypt ? fakeEncrypt(version.value) : version.value,
   Version: version.number,
   ...(selector === undefined ? {} : { Selector: `:${selector}` }),
   LastModifiedDate: new Date(version.modifiedAt),
@@ -29,7 +29,7 @@ export const toParameter = (
 
 /** A parameter as DescribeParameters returns it: everything but its value. */
 export const toMetadata = (parameter: StoredParameter): ParameterMetadata => ({
-  ...metadataOf(parameter, currentVersion(parameter)),
+  ...getVersionMetadata(parameter, currentVersion(parameter)),
   ARN: parameter.arn,
 });
 
@@ -39,12 +39,12 @@ export const toHistory = (
   version: Version,
   { decrypt }: { decrypt: boolean },
 ): ParameterHistory => ({
-  ...metadataOf(parameter, version),
+  ...getVersionMetadata(parameter, version),
   Value: toParameter(parameter, version, { decrypt }).Value,
   Labels: [],
 });
 
-const metadataOf = ({ name }: StoredParameter, version: Version) => ({
+const getVersionMetadata = ({ name }: StoredParameter, version: Version) => ({
   Name: name,
   Type: version.type,
   KeyId: version.keyId,
@@ -58,7 +58,7 @@ const metadataOf = ({ name }: StoredParameter, version: Version) => ({
 });
 
 /** Stands in for KMS ciphertext: it looks similar, differs for each value and cannot be decrypted. */
-const sealed = (value: string): string => `AQICAH${createHash('sha256').update(value).digest('base64')}`;
+const fakeEncrypt = (value: string): string => `AQICAH${createHash('sha256').update(value).digest('base64')}`;
 
 export interface SsmDependencies {
   readonly clock: Clock;
@@ -93,16 +93,16 @@ export class ParameterStore {
     const by = principal.kind === 'role' ? principal.roleArn : `arn:aws:iam::${this.#account}:root`;
     const arn = parameterArn(name, { region, account: this.#account });
     const parameters = this.#inRegion(region);
-    const known = parameters.get(name);
-    const stored = putVersion(known, request, { name, arn, now: this.#clock.now(), by });
+    const existing = parameters.get(name);
+    const stored = putVersion(existing, request, { name, arn, now: this.#clock.now(), by });
     parameters.set(name, stored);
     const version = currentVersion(stored);
-    const { value } = legible(version);
-    const before = known && legible(currentVersion(known));
-    const made = { parameter: name, version: version.number, type: version.type, value, ...(before && { before }) };
-    const detail = { ...made, ...causeOf(call) };
+    const { value } = redactVersion(version);
+    const before = existing && redactVersion(currentVersion(existing));
+    const change = { parameter: name, version: version.number, type: version.type, value, ...(before && { before }) };
+    const detail = { ...change, ...describeEffectCause(call) };
     this.#history.append({ kind: 'effect', region, name: 'ssm:PutParameter', detail });
-    this.#emitChange(stored, { region, operation: known ? 'Update' : 'Create' });
+    this.#emitChange(stored, { region, operation: existing ? 'Update' : 'Create' });
     return version;
   }
 
@@ -125,7 +125,7 @@ export class ParameterStore {
     const stored = this.#inRegion(region).get(name);
     if (!stored) throw notFound();
     this.#inRegion(region).delete(name);
-    const detail = { parameter: name, ...causeOf(call) };
+    const detail = { parameter: name, ...describeEffectCause(call) };
     this.#history.append({ kind: 'effect', region, name: 'ssm:DeleteParameter', detail });
     this.#emitChange(stored, { region, operation: 'Delete' });
   }
@@ -156,7 +156,7 @@ export class ParameterStore {
   }
 }
 
-const legible = ({ type, value, number }: Version) => ({
+const redactVersion = ({ type, value, number }: Version) => ({
   version: number,
   value: type === 'SecureString' ? '(redacted)' : value,
 });

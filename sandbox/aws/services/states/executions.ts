@@ -1,9 +1,15 @@
-import { maximumPayloadBytes, tooLarge } from '../../../workflow/dataflow.ts';
-import { type Execution, type Outcome, runExecution, type TaskTokens, type WorkflowPorts } from '../../../workflow.ts';
-import { type Machine, noteAnswers, type StatesDependencies } from './machines.ts';
-import { refuse } from './refusals.ts';
+import { exceedsPayloadLimit, maximumPayloadBytes } from '../../../workflow/dataflow.ts';
+import {
+  type Execution,
+  type ExecutionOutcome,
+  runExecution,
+  type TaskTokens,
+  type WorkflowPorts,
+} from '../../../workflow.ts';
+import { stepFunctionsErrors } from './errors.ts';
+import { type Machine, type StatesDependencies, withInvocationHistory } from './machines.ts';
 
-export interface Started {
+export interface ExecutionRecord {
   readonly arn: string;
   readonly name: string;
   readonly machine: Machine;
@@ -11,7 +17,7 @@ export interface Started {
   readonly startedAt: number;
   /** A redrive replaces this but continues the same history. */
   run: Execution;
-  outcome?: Outcome | undefined;
+  outcome?: ExecutionOutcome | undefined;
   stoppedAt?: number | undefined;
   redrives: number;
   redrivenAt?: number;
@@ -26,11 +32,11 @@ export interface Started {
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the naming rule forbids them.
 const namePattern = /^[^\s<>{}[\]?*"#%\\^|~`$&,;:/\u0000-\u001f\u007f-\u009f]{1,80}$/u;
 
-const metricOf = { SUCCEEDED: 'Succeeded', FAILED: 'Failed', ABORTED: 'Aborted', TIMED_OUT: 'TimedOut' } as const;
+const metricSuffixes = { SUCCEEDED: 'Succeeded', FAILED: 'Failed', ABORTED: 'Aborted', TIMED_OUT: 'TimedOut' } as const;
 
 /** All executions ever started, by ARN. A name cannot be reused while the sandbox is running. */
 export class Executions {
-  readonly #executions = new Map<string, Started>();
+  readonly #executions = new Map<string, ExecutionRecord>();
   readonly #ports: StatesDependencies;
 
   constructor(ports: StatesDependencies) {
@@ -38,18 +44,18 @@ export class Executions {
   }
 
   /** Starts an execution, or returns the running execution with the same name and input. */
-  start(machine: Machine, request: { name: string; input: string }, tokens: TaskTokens): Started {
+  start(machine: Machine, request: { name: string; input: string }, tokens: TaskTokens): ExecutionRecord {
     const { name, input } = request;
-    check(request);
+    validateStartRequest(request);
     const arn = `arn:aws:states:${machine.region}:${this.#ports.account}:execution:${machine.name}:${name}`;
-    const known = this.#executions.get(arn);
-    if (known && !known.outcome && known.input === input) return known;
-    if (known) throw refuse.exists(arn);
+    const existing = this.#executions.get(arn);
+    if (existing && !existing.outcome && existing.input === input) return existing;
+    if (existing) throw stepFunctionsErrors.exists(arn);
 
     this.#record('RUNNING', machine, { execution: name, input });
     const startedAt = this.#ports.clock.now();
     const run = this.#run(machine, { arn, name, input }, tokens);
-    const started: Started = { arn, name, machine, input, startedAt, run, redrives: 0, redriveTokens: [] };
+    const started: ExecutionRecord = { arn, name, machine, input, startedAt, run, redrives: 0, redriveTokens: [] };
     this.#executions.set(arn, started);
     started.run.settled.then((outcome) => this.#settle(started, outcome));
     return started;
@@ -59,12 +65,12 @@ export class Executions {
    * Resumes an execution that failed, was stopped or timed out within the last 14 days, from the unsuccessful state
    * (RedriveExecution). Reusing one of the last 10 client tokens within 15 minutes has no effect.
    */
-  redrive(execution: Started, token: string | undefined): number {
+  redrive(execution: ExecutionRecord, token: string | undefined): number {
     const now = this.#ports.clock.now();
     const used = execution.redriveTokens.find((other) => other.token === token && now - other.at <= tokenLifeMs);
     if (token !== undefined && used) return used.at;
-    const against = notRedrivable(execution, now);
-    if (against) throw refuse.notRedrivable(execution.arn, against);
+    const blocker = findRedriveBlocker(execution, now);
+    if (blocker) throw stepFunctionsErrors.notRedrivable(execution.arn, blocker);
 
     execution.run = execution.run.redrive();
     execution.redrives++;
@@ -79,19 +85,19 @@ export class Executions {
     return now;
   }
 
-  get(arn: string, region: string): Started {
-    if (!/^arn:aws:states:[\w-]+:\d{12}:execution:[^:]+:[^:]+$/.test(arn)) throw refuse.arn(arn);
+  get(arn: string, region: string): ExecutionRecord {
+    if (!/^arn:aws:states:[\w-]+:\d{12}:execution:[^:]+:[^:]+$/.test(arn)) throw stepFunctionsErrors.arn(arn);
     const execution = arn.split(':')[3] === region ? this.#executions.get(arn) : undefined;
-    if (!execution) throw refuse.noExecution(arn);
+    if (!execution) throw stepFunctionsErrors.noExecution(arn);
     return execution;
   }
 
   /** Latest first. */
-  of(machine: Machine): readonly Started[] {
+  of(machine: Machine): readonly ExecutionRecord[] {
     return [...this.#executions.values()].filter((execution) => execution.machine.arn === machine.arn).reverse();
   }
 
-  running(): readonly Started[] {
+  running(): readonly ExecutionRecord[] {
     return [...this.#executions.values()].filter(({ outcome }) => !outcome);
   }
 
@@ -101,11 +107,11 @@ export class Executions {
     const spec = { definition, region, roleArn, stateMachine: machine, execution, input: execution.input };
     const onState: WorkflowPorts['onState'] = ({ name, ...step }) =>
       history.append({ kind: 'state', region, name, detail: { ...step, execution: execution.name } });
-    const noted = noteAnswers(invoke, { history, region, execution: execution.name });
+    const recordingInvoke = withInvocationHistory(invoke, { history, region, execution: execution.name });
     return runExecution(spec, {
       clock,
       random,
-      invoke: noted,
+      invoke: recordingInvoke,
       notify,
       tokens,
       onState,
@@ -113,25 +119,25 @@ export class Executions {
     });
   }
 
-  #settle(started: Started, outcome: Outcome): void {
+  #settle(started: ExecutionRecord, outcome: ExecutionOutcome): void {
     started.outcome = outcome;
     started.stoppedAt = this.#ports.clock.now();
     this.#record(outcome.status, started.machine, { execution: started.name, ...outcome });
   }
 
   #record(
-    status: 'RUNNING' | Outcome['status'],
+    status: 'RUNNING' | ExecutionOutcome['status'],
     machine: Machine,
     detail: Readonly<Record<string, unknown>> & { readonly execution: string },
   ): void {
     const { region } = machine;
-    const kept = { arn: machine.arn, stateMachine: machine.name, ...detail };
-    this.#ports.history.append({ kind: 'execution', region, name: status, detail: kept });
+    const entryDetail = { arn: machine.arn, stateMachine: machine.name, ...detail };
+    this.#ports.history.append({ kind: 'execution', region, name: status, detail: entryDetail });
     this.#ports.publish?.(region, {
       Namespace: 'AWS/States',
       MetricData: [
         {
-          MetricName: `Executions${status === 'RUNNING' ? 'Started' : metricOf[status]}`,
+          MetricName: `Executions${status === 'RUNNING' ? 'Started' : metricSuffixes[status]}`,
           Dimensions: [{ Name: 'StateMachineArn', Value: machine.arn }],
           Timestamp: new Date(this.#ports.clock.now()),
           Unit: 'Count',
@@ -150,11 +156,11 @@ export class Executions {
   /** Resolves once the Region is reachable. Executions in an unreachable Region pause, and resume when it recovers. */
   #alive(region: string): Promise<void> {
     const { network } = this.#ports;
-    if (!network.isDark(region)) return Promise.resolve();
+    if (!network.isUnreachable(region)) return Promise.resolve();
     return new Promise((resolve) => {
-      const unfollow = network.onChange(() => {
-        if (network.isDark(region)) return;
-        unfollow();
+      const unsubscribe = network.onChange(() => {
+        if (network.isUnreachable(region)) return;
+        unsubscribe();
         resolve();
       });
     });
@@ -168,29 +174,29 @@ const tokenLifeMs = 15 * 60_000;
  */
 const redrivablePeriodMs = 14 * 86_400_000;
 /** "The execution event history count is less than 24,999" (RedriveExecution). */
-const mostEvents = 24_999;
+const maxEvents = 24_999;
 /** "The maximum open time of one year" (RedriveExecution). */
-const longestOpenMs = 365 * 86_400_000;
+const maxOpenMs = 365 * 86_400_000;
 
 /** Returns the reason why an execution cannot be redriven, worded like DescribeExecution's `redriveStatusReason`. */
-export const notRedrivable = (execution: Started, now: number): string | undefined => {
+export const findRedriveBlocker = (execution: ExecutionRecord, now: number): string | undefined => {
   const { outcome, stoppedAt, startedAt, run } = execution;
   if (!outcome) return 'Execution is RUNNING and cannot be redriven';
   if (outcome.status === 'SUCCEEDED') return 'Execution is SUCCEEDED and cannot be redriven';
-  if (run.log.events.length >= mostEvents) return 'Execution history event limit exceeded';
-  if (now - startedAt > longestOpenMs) return 'Execution has exceeded the max execution time';
+  if (run.log.events.length >= maxEvents) return 'Execution history event limit exceeded';
+  if (now - startedAt > maxOpenMs) return 'Execution has exceeded the max execution time';
   return now - (stoppedAt ?? now) > redrivablePeriodMs ? 'Execution redrivable period exceeded' : undefined;
 };
 
-const check = ({ name, input }: { name: string; input: string }): void => {
-  if (!namePattern.test(name)) throw refuse.name(name);
-  if (tooLarge(input))
-    throw refuse.validation(
+const validateStartRequest = ({ name, input }: { name: string; input: string }): void => {
+  if (!namePattern.test(name)) throw stepFunctionsErrors.name(name);
+  if (exceedsPayloadLimit(input))
+    throw stepFunctionsErrors.validation(
       `Value at 'input' failed to satisfy constraint: Member must have length less than or equal to ${maximumPayloadBytes}`,
     );
   try {
     JSON.parse(input);
   } catch {
-    throw refuse.input(input);
+    throw stepFunctionsErrors.input(input);
   }
 };

@@ -4,7 +4,7 @@ import type { History } from '../../../history.ts';
 import type { Network } from '../../../network.ts';
 import { type Definition, parseDefinition, type WorkflowPorts } from '../../../workflow.ts';
 import type { Events } from '../events.ts';
-import { refuse } from './refusals.ts';
+import { stepFunctionsErrors } from './errors.ts';
 
 export interface Machine extends MachineSpec {
   readonly arn: string;
@@ -33,9 +33,9 @@ export class Machines {
   }
 
   get(arn: string, region: string): Machine {
-    if (!/^arn:aws:states:[\w-]+:\d{12}:stateMachine:[^:]+$/.test(arn)) throw refuse.arn(arn);
+    if (!/^arn:aws:states:[\w-]+:\d{12}:stateMachine:[^:]+$/.test(arn)) throw stepFunctionsErrors.arn(arn);
     const machine = arn.split(':')[3] === region ? this.#machines.get(arn) : undefined;
-    if (!machine) throw refuse.noMachine(arn);
+    if (!machine) throw stepFunctionsErrors.noMachine(arn);
     return machine;
   }
 }
@@ -67,7 +67,7 @@ export interface MachineSpec {
   readonly tracingEnabled?: boolean;
 }
 
-interface Place {
+interface RecordingContext {
   readonly history: History;
   readonly region: string;
   /** The execution's name. */
@@ -78,22 +78,22 @@ interface Place {
  * Wraps `invoke` to record which execution each invocation belongs to, and each decision that the function returns.
  * After the execution ends, the history is the only place where the decision is stored.
  */
-export const noteAnswers =
-  (invoke: WorkflowPorts['invoke'], { history, region, execution }: Place): WorkflowPorts['invoke'] =>
-  async (asked) => {
-    const result = await invoke(asked);
-    const name = asked.functionName.split(':').at(-1) ?? asked.functionName;
+export const withInvocationHistory =
+  (invoke: WorkflowPorts['invoke'], { history, region, execution }: RecordingContext): WorkflowPorts['invoke'] =>
+  async (request) => {
+    const result = await invoke(request);
+    const name = request.functionName.split(':').at(-1) ?? request.functionName;
     const { requestId, functionError } = result;
-    const told = { ...(requestId && { requestId }), execution };
+    const ids = { ...(requestId && { requestId }), execution };
     // The runtime records failures in its own entry, so each failure has only one entry.
-    history.append({ kind: 'function', region, name, detail: { phase: 'answered', ...told } });
-    const { decision, evidence, next } = parsed(result.payload);
+    history.append({ kind: 'function', region, name, detail: { phase: 'answered', ...ids } });
+    const { decision, evidence, next } = parsePayload(result.payload);
     if (!functionError && decision !== undefined)
-      history.append({ kind: 'decision', region, name, detail: { ...told, decision, evidence, next } });
+      history.append({ kind: 'decision', region, name, detail: { ...ids, decision, evidence, next } });
     return result;
   };
 
-const parsed = (text: string): { decision?: unknown; evidence?: unknown; next?: unknown } => {
+const parsePayload = (text: string): { decision?: unknown; evidence?: unknown; next?: unknown } => {
   try {
     return Object(JSON.parse(text));
   } catch {

@@ -4,25 +4,25 @@ import type {
   ExecutionListItem,
   HistoryEvent,
 } from '@aws-sdk/client-sfn';
-import { notRedrivable, type Started } from './executions.ts';
+import { stepFunctionsErrors } from './errors.ts';
+import { type ExecutionRecord, findRedriveBlocker } from './executions.ts';
 import type { Machine } from './machines.ts';
-import { refuse } from './refusals.ts';
 
-const statusOf = ({ outcome }: Started) => outcome?.status ?? 'RUNNING';
+const getStatus = ({ outcome }: ExecutionRecord) => outcome?.status ?? 'RUNNING';
 
-const stopDate = ({ stoppedAt }: Started) => (stoppedAt === undefined ? {} : { stopDate: new Date(stoppedAt) });
+const stopDate = ({ stoppedAt }: ExecutionRecord) => (stoppedAt === undefined ? {} : { stopDate: new Date(stoppedAt) });
 
-const redriveDate = ({ redrivenAt }: Started) =>
+const redriveDate = ({ redrivenAt }: ExecutionRecord) =>
   redrivenAt === undefined ? {} : { redriveDate: new Date(redrivenAt) };
 
-export const describeExecution = (execution: Started, now: number): DescribeExecutionOutput => {
-  const against = notRedrivable(execution, now);
+export const describeExecution = (execution: ExecutionRecord, now: number): DescribeExecutionOutput => {
+  const blocker = findRedriveBlocker(execution, now);
   const { arn, name, machine, input, startedAt, outcome, redrives } = execution;
   return {
     executionArn: arn,
     stateMachineArn: machine.arn,
     name,
-    status: statusOf(execution),
+    status: getStatus(execution),
     startDate: new Date(startedAt),
     ...stopDate(execution),
     input,
@@ -32,17 +32,17 @@ export const describeExecution = (execution: Started, now: number): DescribeExec
       : { error: outcome?.error, cause: outcome?.cause }),
     redriveCount: redrives,
     ...redriveDate(execution),
-    ...(against
-      ? { redriveStatus: 'NOT_REDRIVABLE', redriveStatusReason: `${against}.` }
+    ...(blocker
+      ? { redriveStatus: 'NOT_REDRIVABLE', redriveStatusReason: `${blocker}.` }
       : { redriveStatus: 'REDRIVABLE' }),
   };
 };
 
-export const listExecution = (execution: Started): ExecutionListItem => ({
+export const listExecution = (execution: ExecutionRecord): ExecutionListItem => ({
   executionArn: execution.arn,
   stateMachineArn: execution.machine.arn,
   name: execution.name,
-  status: statusOf(execution),
+  status: getStatus(execution),
   startDate: new Date(execution.startedAt),
   ...stopDate(execution),
   redriveCount: execution.redrives,
@@ -71,12 +71,12 @@ export const withoutData = (event: HistoryEvent): HistoryEvent => {
 };
 
 /** One page of a list, as Step Functions returns it: 100 items by default, 1,000 at most. */
-export const pageOf = <T>(
+export const paginateStatesApi = <T>(
   items: readonly T[],
   { maxResults, nextToken }: { maxResults?: number | undefined; nextToken?: string | undefined },
 ): { readonly items: readonly T[]; readonly nextToken?: string } => {
   if (maxResults !== undefined && (maxResults < 0 || maxResults > 1_000))
-    throw refuse.validation(
+    throw stepFunctionsErrors.validation(
       `Value '${maxResults}' at 'maxResults' failed to satisfy constraint: Member must have value less than or equal to 1000`,
     );
   const start = nextToken === undefined ? 0 : readToken(nextToken);
@@ -88,6 +88,6 @@ const writeToken = (start: number): string => Buffer.from(`from:${start}`).toStr
 
 const readToken = (token: string): number => {
   const found = /^from:(\d+)$/.exec(Buffer.from(token, 'base64').toString());
-  if (!found) throw refuse.token();
+  if (!found) throw stepFunctionsErrors.token();
   return Number(found[1]);
 };

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../../failover.config.ts';
-import { backupOf } from '../../../../functions/backups/catalog.ts';
-import { noteArrival, noteCreation, shareRestore } from '../../../../functions/backups/io/lineage.ts';
+import { parseBackupName } from '../../../../functions/backups/catalog.ts';
+import { recordClientArrival, recordClusterCreation, shareRestore } from '../../../../functions/backups/io/lineage.ts';
 import { restoresKey } from '../../../../functions/contract/lineage.ts';
 import { aRestoration, away, manifest, now } from '../a-backup.ts';
 
@@ -22,11 +22,13 @@ const aRegion = () => {
 
 test('a restore is shared only once it has clients, even if S3 fails at first', async () => {
   const { ports, shared } = aRegion();
-  await noteCreation(ports(), settings, aRestoration());
+  await recordClusterCreation(ports(), settings, aRestoration());
   await shareRestore(ports(), settings, 'catalog');
   expect(shared()).toEqual([]);
   const move = aRestoration({ existing: true, manifest: undefined });
-  await expect(noteArrival(ports({ objects: { list: refuse } }), settings, { restore: move })).rejects.toThrow('down');
+  await expect(recordClientArrival(ports({ objects: { list: refuse } }), settings, { restore: move })).rejects.toThrow(
+    'down',
+  );
   await shareRestore(ports(), settings, 'catalog');
   expect(shared()).toMatchObject([{ backup: manifest.backup }]);
 });
@@ -34,13 +36,13 @@ test('a restore is shared only once it has clients, even if S3 fails at first', 
 test('a restore is shared without the journal, and only once', async () => {
   const { ports, shared } = aRegion();
   await expect(
-    noteArrival(ports({ journal: { readNote: refuse } }), settings, { restore: aRestoration() }),
+    recordClientArrival(ports({ journal: { readNote: refuse } }), settings, { restore: aRestoration() }),
   ).rejects.toThrow('down');
   expect(shared()).toHaveLength(1);
-  await noteArrival(ports(), settings, { restore: aRestoration() });
+  await recordClientArrival(ports(), settings, { restore: aRestoration() });
   expect(shared()).toHaveLength(1);
 });
 
 test('the file that lists the restores is not a backup', () => {
-  expect(backupOf('catalog', restoresKey('catalog'))).toBeUndefined();
+  expect(parseBackupName('catalog', restoresKey('catalog'))).toBeUndefined();
 });

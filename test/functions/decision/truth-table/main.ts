@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { combinations, type Walked, walk } from './table.ts';
+import { combinations, type WalkResult, walk } from './table.ts';
 
 /**
  * `npm run truth-table`: compares the decision for every combination of readings, and for everyone who may start a run,
@@ -8,14 +8,14 @@ import { combinations, type Walked, walk } from './table.ts';
  */
 const size = availableParallelism();
 
-const partOf = (first: number): Promise<Walked> =>
+const partOf = (first: number): Promise<WalkResult> =>
   new Promise((resolve, reject) => {
     const worker = new Worker(new URL(import.meta.url), { workerData: first });
     worker.once('message', resolve);
     worker.once('error', reject);
   });
 
-const report = (parts: readonly Walked[], seconds: number): void => {
+const report = (parts: readonly WalkResult[], seconds: number): void => {
   const counts: Record<string, number> = {};
   for (const part of parts)
     for (const [outcome, count] of Object.entries(part.counts)) counts[outcome] = (counts[outcome] ?? 0) + count;

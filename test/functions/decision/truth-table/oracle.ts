@@ -1,6 +1,6 @@
 import type { Decision } from '../../../../functions/contract/evidence.ts';
 import type { Guard } from '../../../../functions/contract/request.ts';
-import type { Asked, Sources } from './table.ts';
+import type { Initiator, Sources } from './table.ts';
 
 /**
  * An independent implementation of the rules in docs/safety.md and ARCHITECTURE.md, based only on the names of the
@@ -75,7 +75,7 @@ const follows: readonly Guard[] = ['TargetUnfit', 'DataUnknown', 'TooFewConfirma
  * Whether the objection will clear with time: a series of failed checks has begun, or a change is within its grace
  * period.
  */
-const waitWhile = (guard: Guard, row: Sources, asked: Asked): boolean => {
+const waitWhile = (guard: Guard, row: Sources, asked: Initiator): boolean => {
   if (guard === 'ChangeInProgress') return row.timing === 'changing';
   if (neverBad(row)) return false;
   if (guard === 'NotPersistent') return true;
@@ -88,17 +88,17 @@ const mayLoseData: readonly Guard[] = ['DataStillArriving', 'DataUnknown', 'Loss
 type Action = Decision['action'];
 
 /** The decision that the rules require. */
-export const expectedAction = (row: Sources, asked: Asked): Action => {
+export const expectedAction = (row: Sources, asked: Initiator): Action => {
   if (row.roles === 'here' || row.roles === 'both') return whenPrimary(row, asked);
   const against = findings(row).flatMap(([guard, holds]) => (holds ? [guard] : []));
-  return asked === 'automatic' ? byOurselves(row, against) : byPeople(row, { against, waived: asked });
+  return asked === 'automatic' ? decideAutomaticRun(row, against) : decideManualRun(row, { against, waived: asked });
 };
 
 /**
  * N1 to N9 must all be true. With `approve`, an operator can confirm something that is unknown, but not something that
  * is known to be wrong.
  */
-const byOurselves = (row: Sources, against: readonly Guard[]): Action => {
+const decideAutomaticRun = (row: Sources, against: readonly Guard[]): Action => {
   if (row.automation !== 'auto' && row.automation !== 'approve') return 'hold';
   if (row.cooldown === 'running') return 'hold';
   const askable: readonly Guard[] =
@@ -114,7 +114,7 @@ const byOurselves = (row: Sources, against: readonly Guard[]): Action => {
  * A manual run ignores the automation switch and the cooldown, and overrides the guards that the operator specifies. If
  * data may be lost, a second person must approve it.
  */
-const byPeople = (
+const decideManualRun = (
   row: Sources,
   { against, waived }: { readonly against: readonly Guard[]; readonly waived: readonly Guard[] },
 ): Action => {
@@ -128,7 +128,7 @@ const byPeople = (
  * A primary is never promoted. An operator can publish it if no change is in progress, its cache responds, and the
  * published Region responds and agrees.
  */
-const whenPrimary = ({ roles, api, timing, data }: Sources, asked: Asked): Action => {
+const whenPrimary = ({ roles, api, timing, data }: Sources, asked: Initiator): Action => {
   if (asked === 'automatic') return 'hold';
   if (timing === 'changing' && !asked.includes('ChangeInProgress')) return 'wait';
   if (timing === 'changingForLong' && !asked.includes('ChangeInProgress')) return 'hold';

@@ -1,5 +1,5 @@
 import type { ProbeMemory } from '../../../../functions/contract/journal.ts';
-import type { TouchAnswer } from '../../../../functions/contract/touch.ts';
+import type { TouchResponse } from '../../../../functions/contract/touch.ts';
 import type { CallResult, GroupView } from '../../../../functions/ports.ts';
 import type { ClientAlarm } from '../../../../functions/state/observation.ts';
 import { answered, failed, probeMemory, shardLook, witnessAnswer } from '../../../support/readings.ts';
@@ -15,13 +15,13 @@ const memory = ({ shards: [shard], ...rest }: ReturnType<typeof probeMemory>, mo
   ...rest,
   shards: shard ? [{ ...shard, heartbeatMovedAt: movedAt, offsetMovedAt: movedAt }] : [],
 });
-const alive = (parts: Parameters<typeof shardLook>[0] = {}): TouchAnswer['local'] => ({
+const alive = (parts: Parameters<typeof shardLook>[0] = {}): TouchResponse['local'] => ({
   reach: 'alive',
   shards: [shardLook(parts)],
 });
 
 interface Cache {
-  readonly local: TouchAnswer['local'];
+  readonly local: TouchResponse['local'];
   readonly probe: ProbeMemory | undefined;
 }
 /** Whether data is arriving, based on this Region's cache and the `Probe` memory. */
@@ -37,7 +37,7 @@ export const data: Readonly<
   contradictory: { local: alive({ offset: { stream: 'a', position: 101 } }), probe: memory(probeMemory(), ago(60)) },
 };
 
-type Reach = Pick<TouchAnswer, 'remote' | 'control'> & { readonly reachedAt: number };
+type Reach = Pick<TouchResponse, 'remote' | 'control'> & { readonly reachedAt: number };
 const unreachable = { reach: 'unreachable', wrote: false } as const;
 const control = { reach: 'alive' } as const;
 

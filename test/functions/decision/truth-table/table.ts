@@ -26,10 +26,10 @@ export interface Sources {
 }
 
 /** The initiator of the run: the automatic trigger, or an operator who overrides these guards. */
-export type Asked = 'automatic' | readonly Guard[];
+export type Initiator = 'automatic' | readonly Guard[];
 
 /** An automatic run, and manual runs that override no guards, one guard, or all guards. */
-const askers: readonly Asked[] = ['automatic', [], ...guards.map((guard) => [guard]), guards];
+const initiators: readonly Initiator[] = ['automatic', [], ...guards.map((guard) => [guard]), guards];
 
 // The literals in sources.ts have exactly these members.
 const keys = <Key extends string>(of: Readonly<Record<Key, unknown>>) => Object.keys(of) as Key[];
@@ -107,7 +107,7 @@ const readingsOf = (sources: Sources): Observation => {
 };
 
 /** Returns the evidence for a combination and an initiator. */
-export const evidenceOf = (sources: Sources, asked: Asked): Evidence =>
+export const evidenceOf = (sources: Sources, asked: Initiator): Evidence =>
   assess(readingsOf(sources), {
     trigger: asked === 'automatic' ? 'automatic' : 'manual',
     override: asked === 'automatic' ? [] : [...asked],
@@ -118,7 +118,7 @@ export const evidenceOf = (sources: Sources, asked: Asked): Evidence =>
  * Returns the decision for every possible initiator, starting from the raw readings. A test shows that the evidence
  * does not depend on the initiator.
  */
-export const decideFor = (sources: Sources, all: readonly Asked[]): Decision[] => {
+export const decideFor = (sources: Sources, all: readonly Initiator[]): Decision[] => {
   const looked = evidenceOf(sources, 'automatic');
   return all.map((asked) => {
     const evidence = asked === 'automatic' ? looked : { ...looked, trigger: 'manual' as const, override: [...asked] };
@@ -126,7 +126,7 @@ export const decideFor = (sources: Sources, all: readonly Asked[]): Decision[] =
   });
 };
 
-export interface Walked {
+export interface WalkResult {
   readonly rows: number;
   /** The number of rows by initiator and decision. */
   readonly counts: Readonly<Record<string, number>>;
@@ -135,13 +135,13 @@ export interface Walked {
 }
 
 /** Compares the decision for each combination, and for everyone who may start a run, with the rules. */
-export const walk = (all: Iterable<Sources>): Walked => {
+export const walk = (all: Iterable<Sources>): WalkResult => {
   const counts: Record<string, number> = {};
   const wrong: object[] = [];
   let rows = 0;
   for (const sources of all)
-    for (const [index, { action: decided, reason }] of decideFor(sources, askers).entries()) {
-      const asked = askers[index] ?? 'automatic';
+    for (const [index, { action: decided, reason }] of decideFor(sources, initiators).entries()) {
+      const asked = initiators[index] ?? 'automatic';
       const expected = expectedAction(sources, asked);
       const outcome = `${asked === 'automatic' ? 'automatic' : 'by people'} ${decided}`;
       rows += 1;

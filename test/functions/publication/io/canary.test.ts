@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Resolved } from '../../../../functions/contract/touch.ts';
+import type { DnsLookup } from '../../../../functions/contract/touch.ts';
 import type { Ports } from '../../../../functions/ports.ts';
 import { checkTakeover } from '../../../../functions/publication/io/canary.ts';
 import { record, stage } from '../../../support/ports.ts';
@@ -10,7 +10,7 @@ const takeover = { name: 'sessions-ha.example.internal', region: west, endpoint:
 const observation = primaryLost({ datastore: { ...sessions, dns: { zone: 'Z1', record, ttl: 5, takeover } } });
 
 // The takeover stack cannot roll back once the flag is in its bucket.
-test.each<[string, Pick<Resolved, 'outcome' | 'cname'>, raised: string[], reasons: string[]]>([
+test.each<[string, Pick<DnsLookup, 'outcome' | 'cname'>, raised: string[], reasons: string[]]>([
   ['does not exist', { outcome: 'absent' }, [], ['FlagUnseen']],
   ['cannot be resolved', { outcome: 'unknown' }, [], []],
   ['points to the record', { outcome: 'found', cname: record }, ['_canary'], ['FlagUnseen']],

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { compareCopies, publishParameter } from '../../../../functions/publication/io/parameter.ts';
-import { addressCopiesOf, copiesOf } from '../../../../functions/publication/plain-copies.ts';
-import { canonical } from '../../../../functions/state/published-parameter.ts';
+import { listAddressCopies, listPlainCopies } from '../../../../functions/publication/plain-copies.ts';
+import { canonicalJson } from '../../../../functions/state/published-parameter.ts';
 import { reported } from '../../../support/edits.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, stage } from '../../../support/ports.ts';
@@ -18,15 +18,15 @@ const write = (it: Stage, value: string) => it.ports.parameters.set(west, endpoi
 
 test.each<[version: number | string, what: string, before: string | undefined]>([
   [1, 'nothing', undefined],
-  [2, 'an older record', canonical(recordOf(east, 1))],
+  [2, 'an older record', canonicalJson(recordOf(east, 1))],
   [2, 'text that is not a record', 'use the other one'],
-  ['Superseded', 'a record of a higher epoch', canonical(recordOf(east, 6))],
+  ['Superseded', 'a record of a higher epoch', canonicalJson(recordOf(east, 6))],
 ])('a publication returns %s if the parameter contained %s', async (end, _, before) => {
   const it = stage();
   it.ports.parameters.remove(west, endpointParameter);
   if (before) write(it, before);
   expect(await publish(it).catch((error: Error) => error.name)).toBe(end);
-  expect(valueIn(it)).toBe(end === 'Superseded' ? before : canonical(parameter));
+  expect(valueIn(it)).toBe(end === 'Superseded' ? before : canonicalJson(parameter));
 });
 
 test('a record that is already published is not written again', async () => {
@@ -37,16 +37,16 @@ test('a record that is already published is not written again', async () => {
 });
 
 test.each([
-  ['ours', 'an older record', [canonical(recordOf(east, 4))]],
-  ['ours', 'our own record, whose response was lost', [canonical(parameter)]],
-  ['the highest', 'records of higher epochs', [7, 6].map((counter) => canonical(recordOf(east, counter)))],
-  ['the highest', 'a manually written value for our own cluster', [canonical(recordOf(west, 6, { byHand: true }))]],
-  ['ours', 'a foreign host', [canonical(recordOf(east, 7, { primary: 'cache.stranger.example' }))]],
-  ['ours', 'a Region without a member', [canonical({ ...parameter, ...ofNoMember })]],
+  ['ours', 'an older record', [canonicalJson(recordOf(east, 4))]],
+  ['ours', 'our own record, whose response was lost', [canonicalJson(parameter)]],
+  ['the highest', 'records of higher epochs', [7, 6].map((counter) => canonicalJson(recordOf(east, counter)))],
+  ['the highest', 'a manually written value for our own cluster', [canonicalJson(recordOf(west, 6, { byHand: true }))]],
+  ['ours', 'a foreign host', [canonicalJson(recordOf(east, 7, { primary: 'cache.stranger.example' }))]],
+  ['ours', 'a Region without a member', [canonicalJson({ ...parameter, ...ofNoMember })]],
   [
     'the highest',
     'a record, and then a foreign reader',
-    [recordOf(east, 6), recordOf(east, 7, { reader: 'a.example' })].map(canonical),
+    [recordOf(east, 6), recordOf(east, 7, { reader: 'a.example' })].map(canonicalJson),
   ],
 ])('after a publication, the record that remains is %s if others meanwhile wrote %s', async (winner, _, values) => {
   const it = stage();
@@ -57,18 +57,18 @@ test.each([
   });
   const end = await publish(it).catch((error: Error) => error.name);
   expect(end === 'Superseded').toBe(winner !== 'ours');
-  expect(valueIn(it)).toBe(winner === 'ours' ? canonical(parameter) : values[0]);
+  expect(valueIn(it)).toBe(winner === 'ours' ? canonicalJson(parameter) : values[0]);
 });
 
 test('a higher record that a publication has replaced is restored while its API is down, if it was reported earlier', async () => {
-  const [it, others] = [stage(), [canonical(recordOf(east, 6))]];
+  const [it, others] = [stage(), [canonicalJson(recordOf(east, 6))]];
   it.reality.dark.add(east);
   await it.ports.journal.writeReconcile({ ...memory(1), reported });
   it.hooks.before('parameters.write', () => {
     for (const value of others.splice(0)) write(it, value);
   });
   await expect(publish(it)).rejects.toMatchObject({ name: 'Superseded' });
-  expect(valueIn(it)).toBe(canonical(recordOf(east, 6)));
+  expect(valueIn(it)).toBe(canonicalJson(recordOf(east, 6)));
 });
 
 test('plain parameters of a later publication are neither an edit nor a reason to write', async () => {
@@ -80,8 +80,8 @@ test('plain parameters of a later publication are neither an edit nor a reason t
 
 test('a publication gives up if others keep writing, or if it may not read or write the parameter', async () => {
   const busy = stage();
-  busy.hooks.before('parameters.write', () => write(busy, canonical(recordOf(east, 1))));
-  busy.hooks.after('parameters.write', () => write(busy, canonical(recordOf(east, 1))));
+  busy.hooks.before('parameters.write', () => write(busy, canonicalJson(recordOf(east, 1))));
+  busy.hooks.after('parameters.write', () => write(busy, canonicalJson(recordOf(east, 1))));
   const dark = stage();
   dark.reality.dark.add(west);
   const denied = stage();
@@ -139,7 +139,10 @@ test.each([
   ['the spare', { ...withServices, restore: { [west]: { spare: 'b', subnetGroup: 's', securityGroups: [] } } }, 'b'],
   ['a member that this Region does not know yet', { ...withServices, replicationGroups: {} }, undefined],
 ])('the id of the cluster for %s', (_, datastore, id) => {
-  const copies = copiesOf({ datastore, parameter: { ...parameter, primary: 'master.b.x.usw2.cache.amazonaws.com' } });
+  const copies = listPlainCopies({
+    datastore,
+    parameter: { ...parameter, primary: 'master.b.x.usw2.cache.amazonaws.com' },
+  });
   expect(copies.find(({ name }) => name.endsWith('/cluster-id'))?.value).toBe(id);
 });
 
@@ -148,7 +151,7 @@ test.each([
   ['with TLS', { primary: 'a.example', tls: true, port: 6380 }, ['rediss://a.example:6380', 'a.example:6380']],
   ['in cluster mode', { primary: undefined, configuration: 'c.example' }, ['redis://c.example:6379', 'c.example:6379']],
 ])('url and address point to the host that accepts writes, %s', (_, members, values) => {
-  const copies = addressCopiesOf({ datastore: withServices, parameter: { ...parameter, ...members } });
+  const copies = listAddressCopies({ datastore: withServices, parameter: { ...parameter, ...members } });
   expect(copies.map(({ value }) => value)).toEqual(values);
 });
 

@@ -3,7 +3,7 @@ import { observeOutage } from '../../../../functions/health/io/gather.ts';
 import type { Parameter } from '../../../../functions/ports.ts';
 import { findings as readiness } from '../../../../functions/problems/catalogue.ts';
 import { describeFinding } from '../../../../functions/problems/problem.ts';
-import { checkCheaply, checkReadiness, readinessNow } from '../../../../functions/readiness/io/run-checks.ts';
+import { checkReadiness, getCurrentReadiness, runCheapChecks } from '../../../../functions/readiness/io/run-checks.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, switchParameter } from '../../../support/ports.ts';
 import { printed } from '../../../support/printed.ts';
@@ -90,7 +90,7 @@ const changingFor =
 const runs =
   (deployment: string | undefined) =>
   ({ ports }: Stage): void =>
-    void Object.assign(ports.functions, { deploymentIn: async () => deployment });
+    void Object.assign(ports.functions, { getDeploymentId: async () => deployment });
 
 const findingsOf = async (it: Stage) => {
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
@@ -160,7 +160,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
     'DeploymentsDiffer',
     'nothing is deployed in us-east-1',
     ({ ports }) =>
-      Object.assign(ports.functions, { deploymentIn: () => Promise.reject({ name: 'ResourceNotFoundException' }) }),
+      Object.assign(ports.functions, { getDeploymentId: () => Promise.reject({ name: 'ResourceNotFoundException' }) }),
   ],
   [
     'PrimaryOutOfReach',
@@ -249,10 +249,10 @@ test('a dry run checks the readiness again, or says that it could not and report
   });
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
   const looked = { settings: it.settings, observation, memory: observation.memory };
-  expect(await readinessNow(it.ports, { ...looked, isServed: true })).toEqual([]);
-  expect(await readinessNow(it.ports, { ...looked, isServed: false })).toEqual(obstacles);
+  expect(await getCurrentReadiness(it.ports, { ...looked, isServed: true })).toEqual([]);
+  expect(await getCurrentReadiness(it.ports, { ...looked, isServed: false })).toEqual(obstacles);
   Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('denied')) });
-  expect(await readinessNow(it.ports, { ...looked, isServed: true })).toEqual([
+  expect(await getCurrentReadiness(it.ports, { ...looked, isServed: true })).toEqual([
     ...obstacles,
     { reason: 'CheckFailed', detail: expect.stringMatching(/topic subscriptions from SNS: denied/) },
   ]);
@@ -282,7 +282,7 @@ test('a failed check keeps only its own finding, so another check can still reso
   Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('no answer')) });
   const memory = { obstacles: [solved, unknown] };
   const input = { settings: it.settings, observation, memory, isServed: true };
-  expect(await readinessNow(it.ports, input as never)).toMatchObject([unknown, { reason: 'CheckFailed' }]);
+  expect(await getCurrentReadiness(it.ports, input as never)).toMatchObject([unknown, { reason: 'CheckFailed' }]);
 });
 
 test('an address is not reported as missing before Probe has had time to store it', async () => {
@@ -300,7 +300,7 @@ test('a finding that a game day has disproved is resolved in the next pass, unle
   }));
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
   const input = { settings: it.settings, observation, memory: { obstacles } };
-  expect(await checkCheaply(it.ports, input)).toEqual(obstacles.slice(0, 1));
+  expect(await runCheapChecks(it.ports, input)).toEqual(obstacles.slice(0, 1));
   Object.assign(it.ports.journal, { readNote: () => Promise.reject(new Error('denied')) });
-  expect(await checkCheaply(it.ports, input)).toEqual(obstacles);
+  expect(await runCheapChecks(it.ports, input)).toEqual(obstacles);
 });

@@ -8,7 +8,7 @@ import { afterCall, arnOf, dataArrives } from '../../../support/run.ts';
 import { ago, west } from '../../../support/sessions.ts';
 
 /** Runs `Reconcile` once in us-west-2, and returns its result. */
-export const turn = async (it: Stage, parts: Partial<Pass> = {}): Promise<string> => {
+export const runReconcilePass = async (it: Stage, parts: Partial<Pass> = {}): Promise<string> => {
   const { sessions } = it.settings.config.datastores;
   if (!sessions) throw new Error('the stage has the datastore sessions');
   const pass = {
@@ -25,7 +25,7 @@ export const turn = async (it: Stage, parts: Partial<Pass> = {}): Promise<string
  * Advances time by one minute while `Probe` keeps checking. Data that has started to arrive keeps arriving while all
  * Regions are reachable.
  */
-export const minuteLater = ({ reality, ports }: Stage): void => {
+export const advanceOneMinute = ({ reality, ports }: Stage): void => {
   reality.now += 60_000;
   const probe = probeMemory({ lookedAt: reality.now });
   const isArriving = reality.dark.size === 0 && reality.position !== probe.shards[0]?.position;

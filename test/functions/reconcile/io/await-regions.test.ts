@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { nudgeReturned } from '../../../../functions/reconcile/io/await-regions.ts';
+import { awaitReplacedRegion } from '../../../../functions/reconcile/io/await-regions.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { stage } from '../../../support/ports.ts';
 import { primaryLost, recordOf } from '../../../support/readings.ts';
@@ -23,24 +23,24 @@ test('a Region that returns is nudged within seconds', async () => {
     if (it.reality.now - from >= 20_000) it.reality.dark.clear();
   };
   Object.assign(it.ports.clock, { sleep: waiting });
-  await nudgeReturned(it.ports, replaced());
+  await awaitReplacedRegion(it.ports, replaced());
   expect([nudges(it), it.reality.now - from]).toEqual([[`nudge ${east}`], 20_000]);
 });
 
 test('a Region that stays unreachable is deferred to the next minute, and one that is already up to date is not nudged', async () => {
   const away = stage();
-  await nudgeReturned(away.ports, replaced());
+  await awaitReplacedRegion(away.ports, replaced());
   expect([nudges(away), away.reality.now - now]).toEqual([[], 45_000]);
   const follows = stage();
   follows.reality.dark.clear();
   publishedAs(recordOf(west, 2), east)(follows);
-  await nudgeReturned(follows.ports, replaced());
+  await awaitReplacedRegion(follows.ports, replaced());
   expect([nudges(follows), follows.reality.now]).toEqual([[], now]);
 });
 
 test('after a day, an unreachable Region is checked only once a minute', async () => {
   const it = stage();
-  await nudgeReturned(it.ports, replaced(ago(25 * 3600)));
+  await awaitReplacedRegion(it.ports, replaced(ago(25 * 3600)));
   expect(it.reality.now).toBe(now);
 });
 
@@ -51,7 +51,7 @@ test('a failed nudge is logged and repeated', async () => {
   let sent = 0;
   const nudge = () => (++sent === 1 ? Promise.reject(new Error('not yet')) : Promise.resolve());
   Object.assign(it.ports.functions, { nudge });
-  await nudgeReturned(it.ports, replaced());
+  await awaitReplacedRegion(it.ports, replaced());
   expect(sent).toBe(2);
   expect(it.lines).toEqual([{ message: 'nudge failed', fields: { region: east, reason: 'not yet' } }]);
 });

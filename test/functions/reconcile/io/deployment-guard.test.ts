@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { stopIfConfiguredOtherwise } from '../../../../functions/reconcile/io/deployment-guard.ts';
+import { stopIfConfigurationDiffers } from '../../../../functions/reconcile/io/deployment-guard.ts';
 import { judged } from '../../../support/edits.ts';
 import { answered, recordOf } from '../../../support/readings.ts';
 import { east, memberView, sessions, west } from '../../../support/sessions.ts';
@@ -8,11 +8,11 @@ import { east, memberView, sessions, west } from '../../../support/sessions.ts';
 const publish = (host: string | undefined, deployment: string): Promise<void> => {
   const ports = {
     topology: { readMember: async () => answered(memberView(west, 'PRIMARY')) },
-    functions: { deploymentIn: async () => deployment },
+    functions: { getDeploymentId: async () => deployment },
   };
   const turn = { settings: { deployment: 'new/1' }, datastore: sessions };
   const theirs = recordOf(west, 7, host === undefined ? {} : { primary: host });
-  return stopIfConfiguredOtherwise(ports as never, turn as never, judged({ here: east, theirs }));
+  return stopIfConfigurationDiffers(ports as never, turn as never, judged({ here: east, theirs }));
 };
 
 test('a Region waits while another one publishes the cluster of another configuration', async () => {

@@ -14,13 +14,13 @@ import {
   unclaimed,
 } from '../../../support/run.ts';
 import { ago, configWith, east, endpointOf, instant, now, outside, sessions, west } from '../../../support/sessions.ts';
-import { calm, minuteLater, turn } from './a-pass.ts';
+import { advanceOneMinute, calm, runReconcilePass } from './a-pass.ts';
 
 const subjects = ({ pages }: Stage) => pages.map(({ subject }) => subject.replace(/^.*: /, ''));
 const minutes = async (it: Stage, count: number): Promise<void> => {
   for (let minute = 0; minute < count; minute += 1) {
-    await turn(it);
-    minuteLater(it);
+    await runReconcilePass(it);
+    advanceOneMinute(it);
   }
 };
 /** us-west-2 is the primary for an unknown reason, and us-east-1 is still published. */
@@ -42,11 +42,11 @@ test('a page that SNS rejects is sent again in the next minute, and the memory i
   publishedAs(recordOf(outside, 9, { primary: endpointOf(east) }))(it);
   await minutes(it, 2);
   fails('pager.page')(it);
-  await expect(turn(it)).rejects.toThrow('pager.page is down');
+  await expect(runReconcilePass(it)).rejects.toThrow('pager.page is down');
   expect(it.ports.journal.reconciles.get('sessions')).toMatchObject({ downSince: instant(now), attempts: 1 });
   it.hooks.before('pager.page', () => {});
-  minuteLater(it);
-  await turn(it);
+  advanceOneMinute(it);
+  await runReconcilePass(it);
   expect(it.pages.filter(({ subject }) => !subject.includes('ParameterEdited'))).toHaveLength(1);
 });
 
@@ -62,7 +62,7 @@ test('a difference that may resolve on its own is paged once, in its third minut
     /\nSwitchUnreadable: the automation switch for sessions is treated as off: .*"untill"/,
   );
   it.ports.parameters.remove(west, switchParameter);
-  await turn(it);
+  await runReconcilePass(it);
   expect(it.pages).toHaveLength(1);
 });
 
@@ -74,7 +74,7 @@ test("a single pass that cannot confirm a new primary's record does not send a p
   Object.assign(topology, {
     readGroup: async (region: string, id: string) => (region === east ? failed('dark') : readGroup(region, id)),
   });
-  expect(await turn(it)).toBe('Unconfirmed');
+  expect(await runReconcilePass(it)).toBe('Unconfirmed');
   expect(it.pages).toEqual([]);
 });
 
@@ -189,20 +189,20 @@ test('while automation is off, an outage is paged immediately and every hour, wi
   expect(it.pages[1]?.body).toContain('AutomationOff: the switch cannot be read, which counts as off');
 
   const configured = stage({ config: configWith({ policy: { ...sessions.policy, automation: 'off' } }) });
-  await turn(configured);
+  await runReconcilePass(configured);
   expect(configured.pages[0]?.body).toContain('but failover.config.ts sets automation to off.\n');
 });
 
 test('the page about an ignored outage offers a plain failover, unless a guard would hold it', async () => {
   const plain = stage();
   turnSwitch('off')(plain);
-  await turn(plain);
+  await runReconcilePass(plain);
   expect(plain.pages[0]?.body).toMatch(/\nExpected loss: .*with:\n\{"datastore":"sessions"\}\n/s);
 
   const unread = stage();
   turnSwitch('off')(unread);
   fails('functions.touch')(unread);
-  await turn(unread);
+  await runReconcilePass(unread);
   expect(unread.pages[0]?.body).toMatch(/\nTargetUnfit: its cache could not be read\.\n.*"override":\["TargetUnfit"/s);
 });
 
@@ -236,7 +236,7 @@ test.each<[string, (since: string) => Change]>([
   const after = async (seconds: number) => {
     const it = stage();
     happen(instant(ago(seconds)))(it);
-    await turn(it);
+    await runReconcilePass(it);
     return it.pages;
   };
   expect(await after(longest)).toEqual([]);

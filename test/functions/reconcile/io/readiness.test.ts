@@ -5,7 +5,7 @@ import { stage } from '../../../support/ports.ts';
 import { recordOf } from '../../../support/readings.ts';
 import { afterCall, publishedAs, turnSwitch, unclaimed } from '../../../support/run.ts';
 import { configWith, east, endpointOf, instant, now, outside, west } from '../../../support/sessions.ts';
-import { calm, minuteLater, turn } from './a-pass.ts';
+import { advanceOneMinute, calm, runReconcilePass } from './a-pass.ts';
 
 const name = 'sessions.example.internal';
 const cname = { name, type: 'CNAME' as const, ttl: 5, values: [endpointOf(west)], routed: false };
@@ -23,43 +23,43 @@ const served = (): Stage => {
   it.alarms.set(outside, [alarm]);
   return it;
 };
-const toldIn = async (it: Stage, minutes: number): Promise<readonly string[]> => {
+const pagesSentIn = async (it: Stage, minutes: number): Promise<readonly string[]> => {
   for (let minute = 0; minute < minutes; minute += 1) {
-    await turn(it);
-    minuteLater(it);
+    await runReconcilePass(it);
+    advanceOneMinute(it);
   }
   return it.pages.map(({ body }) => body);
 };
 
 test('no page is sent while the next failover would work', async () => {
-  expect(await toldIn(served(), 130)).toEqual([]);
+  expect(await pagesSentIn(served(), 130)).toEqual([]);
 });
 
 test('a record that could not follow a failover is paged once a day, and once when it is corrected', async () => {
   const it = served();
   it.ports.records.sets.splice(0, 1, { ...cname, routed: true });
-  const [told, ...more] = await toldIn(it, 130);
+  const [told, ...more] = await pagesSentIn(it, 130);
   expect([told, more]).toEqual([
     expect.stringMatching(/RecordConflict: .*simple records are changed\. It would not follow/),
     [],
   ]);
   it.ports.records.sets.splice(0, 1, cname);
-  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('No action is needed')]);
+  expect((await pagesSentIn(it, 10)).slice(1)).toEqual([expect.stringContaining('No action is needed')]);
 });
 
 test('a DNS record that points to a member that was never published is not a conflict', async () => {
   const it = served();
   it.ports.records.sets.splice(0, 1, { ...cname, values: [endpointOf(east)] });
-  expect((await toldIn(it, 10)).filter((body) => body.includes('RecordConflict'))).toEqual([]);
+  expect((await pagesSentIn(it, 10)).filter((body) => body.includes('RecordConflict'))).toEqual([]);
 });
 
 test("an active warning does not open an incident or keep another difference's incident open", async () => {
   const it = calm();
   it.alarms.set(outside, []);
   turnSwitch('nonsense')(it);
-  await toldIn(it, 4);
+  await pagesSentIn(it, 4);
   turnSwitch('auto')(it);
-  await toldIn(it, 5);
+  await pagesSentIn(it, 5);
   const key = 'failover/sessions/us-west-2/DIFFERENCE/SwitchUnreadable';
   expect(it.pages.map(({ pager }) => pager)).toEqual([
     { resolves: [] },
@@ -71,13 +71,15 @@ test("an active warning does not open an incident or keep another difference's i
 test('operators are notified of a protected record', async () => {
   const it = served();
   Object.assign(it.ports.records, { protected: async () => [name] });
-  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordConflict: .*protected from changes in Route 53/)]);
+  expect(await pagesSentIn(it, 3)).toEqual([
+    expect.stringMatching(/RecordConflict: .*protected from changes in Route 53/),
+  ]);
 });
 
 test('a missing client alarm is reported by the Region whose failover it would confirm', async () => {
   const it = calm();
   it.alarms.set(outside, []);
-  expect(await toldIn(it, 3)).toEqual([
+  expect(await pagesSentIn(it, 3)).toEqual([
     expect.stringContaining('there is no alarm sessions-client-errors in eu-west-1'),
   ]);
 });
@@ -97,14 +99,14 @@ test.each<[reason: string, what: string, spoil: (it: Stage) => unknown]>([
 ])('operators are notified of %s if %s', async (reason, _, spoil) => {
   const it = calm();
   spoil(it);
-  expect(await toldIn(it, 13)).toEqual([expect.stringContaining(`${reason}: `)]);
+  expect(await pagesSentIn(it, 13)).toEqual([expect.stringContaining(`${reason}: `)]);
 });
 
 test('a primary that has been away from its home Region for a day is reported by its current Region', async () => {
   const it = served();
   it.reality.now += 25 * 3_600_000;
   Object.assign(it.settings, { config: configWith({ gameDays: { home: east, soak: 10, criteria: { outage: 180 } } }) });
-  expect(await toldIn(it, 130)).toEqual([
+  expect(await pagesSentIn(it, 130)).toEqual([
     expect.stringContaining(`the primary is ${west}, but its home Region is ${east}`),
   ]);
 });
@@ -116,8 +118,10 @@ test('a correct record that does not resolve is reported after ten minutes', asy
   Object.assign(it.ports.functions, {
     touch: async (...ask: Parameters<typeof touch>) => ({ ...(await touch(...ask)), names: absent }),
   });
-  expect(await toldIn(it, 9)).toEqual([]);
-  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordUnresolved: .* is correct in Z0SESSIONS0EXAMPLE/)]);
+  expect(await pagesSentIn(it, 9)).toEqual([]);
+  expect(await pagesSentIn(it, 3)).toEqual([
+    expect.stringMatching(/RecordUnresolved: .* is correct in Z0SESSIONS0EXAMPLE/),
+  ]);
 });
 
 test.each([
@@ -130,7 +134,7 @@ test.each([
     Object.assign(it.ports.monitoring, {
       readAlarms: async () => ({ outcome: 'refused', code: detail.split(':')[0], detail }),
     });
-    expect(await toldIn(it, 3)).toEqual(told);
+    expect(await pagesSentIn(it, 3)).toEqual(told);
   },
 );
 
@@ -138,7 +142,7 @@ test('the record is still checked if its protection cannot be read', async () =>
   const it = served();
   it.ports.records.sets.splice(0, 1, { ...cname, ttl: 3600 });
   Object.assign(it.ports.records, { protected: () => Promise.reject(new Error('unknown operation')) });
-  await turn(it);
+  await runReconcilePass(it);
   expect(it.ports.records.sets.find((set) => set.name === name)?.ttl).toBe(5);
 });
 
@@ -146,13 +150,13 @@ test('during an outage, no time is spent on checks for the next failover', async
   const it = stage();
   let reads = 0;
   Object.assign(it.ports.subscribers, { count: async () => ++reads });
-  await turn(it);
+  await runReconcilePass(it);
   expect(reads).toBe(0);
 });
 
 const subjectsIn = async (it: Stage, minutes: number): Promise<readonly string[]> => {
   const known = it.pages.length;
-  await toldIn(it, minutes);
+  await pagesSentIn(it, minutes);
   return it.pages.slice(known).map(({ subject }) => subject.replace(/^.*: /, ''));
 };
 
@@ -188,8 +192,8 @@ test('a check that keeps failing is paged and does not hide other findings', asy
 test.each([
   ['its Reconcile fails', () => Promise.reject(new Error('throttled'))],
   ['its topic has no subscriber', async () => [{ reason: 'NobodyIsPaged', detail: 'no subscription' }]],
-])('the primary pages on behalf of a standby that cannot, because %s', async (_, obstaclesIn) => {
+])('the primary pages on behalf of a standby that cannot, because %s', async (_, listFailoverBlockers) => {
   const it = served();
-  Object.assign(it.ports.functions, { obstaclesIn });
+  Object.assign(it.ports.functions, { listFailoverBlockers });
   expect(await subjectsIn(it, 12)).toEqual(['StandbySilent']);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { canonical } from '../../../../functions/state/published-parameter.ts';
+import { canonicalJson } from '../../../../functions/state/published-parameter.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, epochRecord, record, stage, switchParameter } from '../../../support/ports.ts';
 import { probeMemory, recordOf } from '../../../support/readings.ts';
@@ -19,7 +19,7 @@ import {
 } from '../../../support/run.ts';
 import { ago, configWith, east, endpointOf, instant, now, west } from '../../../support/sessions.ts';
 import { third, threeStage } from '../../../support/three-regions.ts';
-import { calm, interrupted, minuteLater, turn } from './a-pass.ts';
+import { advanceOneMinute, calm, interrupted, runReconcilePass } from './a-pass.ts';
 
 const valueIn = ({ ports }: Stage, name = endpointParameter) => ports.parameters.current(west, name)?.value;
 const wrote = `write ${endpointParameter}`;
@@ -49,7 +49,7 @@ const recordLedElsewhere = (): Stage => {
 
 test('without an outage, Reconcile changes nothing, does not send a page, and remembers its own role', async () => {
   const it = calm();
-  expect(await turn(it)).toBe('settled');
+  expect(await runReconcilePass(it)).toBe('settled');
   expect([it.hooks.changes, it.pages, it.started]).toEqual([[], [], []]);
   expect(it.ports.journal.reconciles.get('sessions')).toEqual({
     datastore: 'sessions',
@@ -71,22 +71,22 @@ test('without an outage, Reconcile changes nothing, does not send a page, and re
 
 test('Reconcile finishes the publication of a dead run under its epoch, and frees its claim', async () => {
   const it = interrupted();
-  expect(await turn(it)).toBe('finish');
-  expect(valueIn(it)).toBe(canonical(recordOf(west, 2, { promotedAt: promotedIntent.calledAt })));
+  expect(await runReconcilePass(it)).toBe('finish');
+  expect(valueIn(it)).toBe(canonicalJson(recordOf(west, 2, { promotedAt: promotedIntent.calledAt })));
   expect(it.hooks.changes).toEqual([wrote, led()]);
   expect(incidentOf(it)?.intent).toMatchObject({ publishedAt: instant(now) });
   expect(incidentOf(it)).not.toHaveProperty('claim');
-  expect(await turn(it)).toBe('settled');
+  expect(await runReconcilePass(it)).toBe('settled');
   expect(it.hooks.changes).toHaveLength(2);
 });
 
 test('Reconcile publishes a manual promotion under a new epoch, even while a run is waiting for approval', async () => {
   const it = promotedByHand();
   claimedBy(arnOf('run-1'), { yielding: true })(it);
-  expect(await turn(it)).toBe('adopt');
+  expect(await runReconcilePass(it)).toBe('adopt');
   // The pass that it starts in this Region sends the page about the move.
   expect(it.hooks.changes).toEqual([`accept 2 ${west}`, wrote, led(), `nudge ${west}`]);
-  expect(valueIn(it)).toBe(canonical(recordOf(west, 2, { promotedAt: instant(now) })));
+  expect(valueIn(it)).toBe(canonicalJson(recordOf(west, 2, { promotedAt: instant(now) })));
   expect(incidentOf(it)).not.toHaveProperty('claim');
 });
 
@@ -95,8 +95,8 @@ test('the first publication has no time of promotion, and creates the DNS record
   it.reality.primary = west;
   for (const region of [east, west]) it.ports.parameters.remove(region, endpointParameter);
   it.ports.records.sets.splice(0);
-  expect(await turn(it)).toBe('first');
-  expect(valueIn(it)).toBe(canonical(recordOf(west, 1)));
+  expect(await runReconcilePass(it)).toBe('first');
+  expect(valueIn(it)).toBe(canonicalJson(recordOf(west, 1)));
   expect(it.hooks.changes).toEqual([`accept 1 ${west}`, wrote, `nudge ${east}`, led(1)]);
   expect(incidentOf(it)).not.toHaveProperty('outage');
 });
@@ -105,15 +105,15 @@ test('the first copy of the parameter does not start an outage, even though Prob
   const it = calm();
   it.ports.parameters.remove(west, endpointParameter);
   it.ports.journal.probes.clear();
-  expect(await turn(it)).toBe('copy');
+  expect(await runReconcilePass(it)).toBe('copy');
   expect(incidentOf(it)).not.toHaveProperty('outage');
 });
 
 test('Reconcile copies a record with a higher epoch from another Region, and leaves the DNS record to that Region', async () => {
   const it = calm();
   publishedAs(recordOf(east, 7), east)(it);
-  expect(await turn(it)).toBe('copy');
-  expect(valueIn(it)).toBe(canonical(recordOf(east, 7)));
+  expect(await runReconcilePass(it)).toBe('copy');
+  expect(valueIn(it)).toBe(canonicalJson(recordOf(east, 7)));
   expect(it.hooks.changes).toEqual([wrote]);
   expect(incidentOf(it)?.epoch).toEqual({ counter: 7, region: east });
 });
@@ -123,12 +123,12 @@ test('Reconcile corrects the DNS record only if it points to an endpoint that wa
   setIncident(it.ports.journal.incidents, { intent: { ...promotedIntent, replaces: [], publishedAt: instant(now) } });
   const memory = { datastore: 'sessions', sawItselfSecondary: true, attempts: 0 };
   it.ports.journal.reconciles.set('sessions', { ...memory, knownHosts: [endpointOf(east)] });
-  expect(await turn(it)).toBe('NoStandby');
+  expect(await runReconcilePass(it)).toBe('NoStandby');
   expect(it.hooks.changes).toEqual([led()]);
 
   const silent = recordLedElsewhere();
   fails('functions.touch')(silent);
-  await turn(silent);
+  await runReconcilePass(silent);
   expect(silent.hooks.changes).toEqual([]);
 });
 
@@ -136,7 +136,7 @@ test('Reconcile writes missing or outdated plain parameters once', async () => {
   const config = configWith({ plainParameters: true });
   const copies = ['url', 'address', 'primary', 'reader', 'port'].map((member) => `write /failover/sessions/${member}`);
   const wanted = calm({ config });
-  expect(await turn(wanted)).toBe('settled');
+  expect(await runReconcilePass(wanted)).toBe('settled');
   expect(wanted.hooks.changes).toEqual(copies);
 
   const it = interrupted({ config });
@@ -146,11 +146,11 @@ test('Reconcile writes missing or outdated plain parameters once', async () => {
     writes += 1;
     if (writes === 2) throw Object.assign(new Error('Rate exceeded'), { name: 'ThrottlingException' });
   });
-  expect(await turn(it)).toBe('PublicationFailed');
-  await turn(it);
+  expect(await runReconcilePass(it)).toBe('PublicationFailed');
+  await runReconcilePass(it);
   expect(valueIn(it, '/failover/sessions/primary')).toBe(endpointOf(west));
   const changes = [...it.hooks.changes];
-  expect(await turn(it)).toBe('NoStandby');
+  expect(await runReconcilePass(it)).toBe('NoStandby');
   expect(it.hooks.changes).toEqual(changes);
 });
 
@@ -172,7 +172,7 @@ test.each<[end: string, what: string, happen: Change]>([
 ])('Reconcile results in %s and publishes nothing if %s', async (end, _, happen) => {
   const it = interrupted();
   happen(it);
-  expect(await turn(it)).toBe(end);
+  expect(await runReconcilePass(it)).toBe(end);
   expect(it.hooks.changes).toEqual([]);
 });
 
@@ -186,8 +186,8 @@ test('after a separation, the page lists the remaining steps, even if the DNS re
   Object.assign(it.reality, { primary: east, separated: west });
   fails('records.change')(it);
   for (let minute = 0; minute < 3; minute += 1) {
-    await turn(it);
-    minuteLater(it);
+    await runReconcilePass(it);
+    advanceOneMinute(it);
   }
   expect(it.pages.at(-1)?.body).toContain('Then rebuild the Global Datastore');
 });
@@ -206,7 +206,7 @@ test.each([
     const outage = { since: instant(ago(300)), servedSince: instant(ago(60)), told, revision: 1 };
     setIncident(it.ports.journal.incidents, { outage });
     it.reality.heartbeat = { writtenAt: ago(1), count };
-    await turn(it);
+    await runReconcilePass(it);
     expect(it.pages).toMatchObject([{ body: expect.stringContaining(advice) }]);
   },
 );
@@ -222,14 +222,14 @@ const longOutage = (it: Stage, told: { topic: string; at: string }[], lastRun: n
 test('a run that has just started gets to page first, even if another Region is preferred', async () => {
   const it = threeStage(third, 4000);
   longOutage(it, [], 900);
-  await turn(it);
+  await runReconcilePass(it);
   expect([it.started.length, it.pages]).toEqual([1, []]);
 });
 
 test('without the journal, Reconcile fails and changes nothing', async () => {
   const it = interrupted();
   fails('journal.readIncident')(it);
-  await expect(turn(it)).rejects.toThrow('journal.readIncident is down');
+  await expect(runReconcilePass(it)).rejects.toThrow('journal.readIncident is down');
   expect(it.hooks.changes).toEqual([]);
 });
 
@@ -239,12 +239,12 @@ test.each([
 ])('if %s fails, the page reports %s and the endpoint, and the next pass continues', async (call, reason) => {
   const it = interrupted();
   fails(call)(it);
-  expect(await turn(it)).toBe(reason);
+  expect(await runReconcilePass(it)).toBe(reason);
   expect(it.pages).toMatchObject([{ body: expect.stringContaining(endpointOf(west)) }]);
   expect(incidentOf(it)).not.toHaveProperty('claim');
   it.hooks.before(call, () => {});
-  minuteLater(it);
-  await turn(it);
+  advanceOneMinute(it);
+  await runReconcilePass(it);
   expect(it.hooks.changes).toEqual([wrote, led()]);
 });
 
@@ -267,14 +267,14 @@ test.each<[word: string, what: string, moment: string, changes: readonly string[
   const [word, , moment, changes, of] = row;
   const it = of();
   it.hooks.after(moment, () => turnSwitch(word)(it));
-  expect(await turn(it)).toBe('AutomationOff');
+  expect(await runReconcilePass(it)).toBe('AutomationOff');
   expect(it.hooks.changes).toEqual(changes);
   expect(incidentOf(it)).not.toHaveProperty('claim');
 
   it.hooks.after(moment, () => {});
   it.ports.parameters.remove(west, switchParameter);
   it.reality.now += 61_000;
-  await turn(it);
+  await runReconcilePass(it);
   expect(it.hooks.changes.length).toBeGreaterThan(changes.length);
 });
 
@@ -283,7 +283,7 @@ test('a lost journal is rebuilt once every Region reports this one as the primar
   it.reality.primary = west;
   for (const region of [east, west]) publishedAs(recordOf(west, 3), region)(it);
   it.ports.records.sets.splice(0);
-  expect(await turn(it)).toBe('adopt');
+  expect(await runReconcilePass(it)).toBe('adopt');
   expect(incidentOf(it)?.epoch).toEqual({ counter: 4, region: west });
   expect(it.pages.map(({ subject }) => subject)).toEqual([expect.stringContaining('JournalBehind resolved')]);
   expect(it.pages[0]?.body).toContain('No action is needed');
@@ -294,8 +294,8 @@ test('a published epoch that is missing from the journal blocks every change, an
   it.reality.primary = west;
   publishedAs(recordOf(west, 3))(it);
   for (const _ of ['first', 'second']) {
-    expect(await turn(it)).toBe('JournalBehind');
-    minuteLater(it);
+    expect(await runReconcilePass(it)).toBe('JournalBehind');
+    advanceOneMinute(it);
   }
   expect([it.hooks.changes, it.pages.filter(({ subject }) => subject.endsWith('JournalBehind')).length]).toEqual([
     [],
@@ -310,7 +310,7 @@ test('a published epoch that is missing from the journal blocks every change, an
   late.hooks.after('journal.readIncident', () =>
     setIncident(late.ports.journal.incidents, { epoch: { counter: 3, region: west } }),
   );
-  expect(await turn(late)).not.toBe('JournalBehind');
+  expect(await runReconcilePass(late)).not.toBe('JournalBehind');
 });
 
 test.each<[left: boolean, what: string, happen: Change]>([
@@ -328,18 +328,18 @@ test.each<[left: boolean, what: string, happen: Change]>([
   const it = calm();
   setIncident(it.ports.journal.incidents, { claim: claimBy(arnOf('run-1'), { since: instant(ago(600)) }) });
   happen(it);
-  expect(await turn(it)).toBe('settled');
+  expect(await runReconcilePass(it)).toBe('settled');
   expect(incidentOf(it)?.claim !== undefined).toBe(left);
 });
 
 test('while TLS is rolled out Region by Region, a record with TLS is copied by a Region that has none yet', async () => {
   const it = calm();
   publishedAs(recordOf(east, 2, { tls: true }), east)(it);
-  expect(await turn(it)).toBe('copy');
-  expect([valueIn(it), it.pages]).toEqual([canonical(recordOf(east, 2, { tls: true })), []]);
+  expect(await runReconcilePass(it)).toBe('copy');
+  expect([valueIn(it), it.pages]).toEqual([canonicalJson(recordOf(east, 2, { tls: true })), []]);
 
   const plain = calm({ config: configWith({ access: { tls: true, auth: 'none' } }) });
   publishedAs(recordOf(east, 2), east)(plain);
-  await turn(plain);
+  await runReconcilePass(plain);
   expect(plain.pages[0]?.body).toMatch(/without TLS, but failover\.config\.ts requires TLS: deploy all Regions/);
 });

@@ -6,7 +6,7 @@ import { probeMemory } from '../../../support/readings.ts';
 import type { Change } from '../../../support/run.ts';
 import { arnOf, claimedBy, dataArrives, fails, really, turnSwitch } from '../../../support/run.ts';
 import { ago, instant, now, west } from '../../../support/sessions.ts';
-import { minuteLater, turn } from './a-pass.ts';
+import { advanceOneMinute, runReconcilePass } from './a-pass.ts';
 
 const startedBy = ({ started }: Stage) => started.map(({ name }) => name);
 const attempts = (count: number) =>
@@ -15,8 +15,8 @@ const attempts = (count: number) =>
 test('during an outage, Reconcile starts runs at growing intervals, each with its own name', async () => {
   const it = stage();
   for (let minute = 0; minute < 16; minute++) {
-    await turn(it);
-    minuteLater(it);
+    await runReconcilePass(it);
+    advanceOneMinute(it);
   }
   expect(startedBy(it)).toEqual(attempts(13));
   expect(FailoverRequest.parse(JSON.parse(it.started[0]?.input ?? ''))).toMatchObject({
@@ -51,7 +51,7 @@ test.each<[runs: number, what: string, happen: Change]>([
 ])('Reconcile starts %d runs if %s', async (runs, _, happen) => {
   const it = stage();
   happen(it);
-  await turn(it);
+  await runReconcilePass(it);
   expect(startedBy(it)).toEqual(attempts(runs));
 });
 
@@ -59,28 +59,28 @@ test('a run starts as soon as the automation switch allows it, and the outage co
   for (const word of ['off', JSON.stringify({ automation: 'off', until: instant(now + 60_000), by: 'ada' })]) {
     const it = stage();
     turnSwitch(word)(it);
-    await turn(it);
+    await runReconcilePass(it);
     expect(startedBy(it)).toEqual([]);
     if (word === 'off') it.ports.parameters.remove(west, switchParameter);
-    minuteLater(it);
-    await turn(it);
+    advanceOneMinute(it);
+    await runReconcilePass(it);
     expect(startedBy(it)).toEqual(attempts(1));
   }
 });
 
 test('a failed check does not end the outage, and a failed start does not count as an attempt', async () => {
   const it = stage();
-  await turn(it);
-  minuteLater(it);
+  await runReconcilePass(it);
+  advanceOneMinute(it);
   fails('functions.touch')(it);
-  await turn(it);
+  await runReconcilePass(it);
   expect(it.ports.journal.reconciles.get('sessions')).toMatchObject({ downSince: instant(now), attempts: 2 });
 
   const failing = stage();
   fails('executions.start')(failing);
-  await expect(turn(failing)).rejects.toThrow();
+  await expect(runReconcilePass(failing)).rejects.toThrow();
   failing.hooks.before('executions.start', () => {});
-  await turn(failing);
+  await runReconcilePass(failing);
   expect(startedBy(failing)).toEqual(attempts(1));
 });
 
@@ -90,14 +90,14 @@ test('a run starts within a minute once the witness can confirm the outage, howe
   Object.assign(it.ports.functions, { witness: () => Promise.reject(new Error('dark')) });
   it.alarms.clear();
   for (let minute = 0; minute < 30; minute++) {
-    await turn(it);
-    minuteLater(it);
+    await runReconcilePass(it);
+    advanceOneMinute(it);
   }
   const held = it.started.length;
   Object.assign(it.ports.functions, { witness });
   for (const _ of ['new evidence', 'the same evidence']) {
-    await turn(it);
-    minuteLater(it);
+    await runReconcilePass(it);
+    advanceOneMinute(it);
     expect(it.started).toHaveLength(held + 1);
   }
 });

@@ -1,19 +1,19 @@
 import { expect, test } from '@jest/globals';
 import { unnamedDeployment } from '../../../../functions/contract/deployment.ts';
-import { notePass, watchPasses } from '../../../../functions/reconcile/io/watch-passes.ts';
+import { recordReconcilePass, watchPasses } from '../../../../functions/reconcile/io/watch-passes.ts';
 import { sessions, west } from '../../../support/sessions.ts';
-import { calm, minuteLater, turn } from './a-pass.ts';
+import { advanceOneMinute, calm, runReconcilePass } from './a-pass.ts';
 
 /** Each character is a minute: in `r` both functions run, in `p` only `Probe`, and in `-` neither. */
-const told = async (minutes: string): Promise<string> => {
+const runStory = async (minutes: string): Promise<string> => {
   const it = calm();
   const sent: string[] = [];
   for (const [minute, letter] of [...minutes].entries()) {
     if (letter !== '-')
       await watchPasses(it.ports, { deployment: unnamedDeployment, here: west, name: 'sessions', datastore: sessions });
-    if (letter === 'r') await Promise.all([notePass(it.ports, 'sessions'), turn(it)]);
+    if (letter === 'r') await Promise.all([recordReconcilePass(it.ports, 'sessions'), runReconcilePass(it)]);
     sent.push(...it.pages.splice(0).map(({ subject }) => `${minute} ${subject.split(': ').at(-1)}`));
-    minuteLater(it);
+    advanceOneMinute(it);
   }
   return sent.join(', ');
 };
@@ -28,5 +28,5 @@ test.each([
   ['a Region that returns does not send a page', `r${'-'.repeat(30)}pprr`, ''],
   ['a first deployment does not send a page', 'p'.repeat(20), ''],
 ])('%s', async (_, minutes, sent) => {
-  expect(await told(minutes)).toBe(sent);
+  expect(await runStory(minutes)).toBe(sent);
 });

@@ -99,7 +99,7 @@ const settled = async (rollbackRenewsDate: boolean) => {
   const clock = manualClock(now);
   const { ports } = stage();
   const ecs = createEcs({
-    ...{ clock, account, history: new History(clock), network: { isDark: () => false } },
+    ...{ clock, account, history: new History(clock), network: { isUnreachable: () => false } },
     parameter: (region, name) => ports.parameters.current(region, name)?.value,
   });
   const time = { now: () => new Date(clock.now()), sleep: async () => {} };

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { type Host, noteRequest, type RestartNote } from '../../../../functions/contract/restarts.ts';
+import { type Host, type RestartRecord, restartRecordRequest } from '../../../../functions/contract/restarts.ts';
 import { restart } from '../../../../functions/handlers/restart.ts';
 import type { CallResult, Pager, Parameters } from '../../../../functions/ports.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
@@ -283,7 +283,7 @@ test('the parameter url counts once this Region has written it', async () => {
   const { world, ports, pass, minutes } = await watching('web');
   const findings = async () => {
     await minutes(1);
-    return (await pass(noteRequest)).note?.services['production/web']?.findings?.map(({ reason }) => reason);
+    return (await pass(restartRecordRequest)).note?.services['production/web']?.findings?.map(({ reason }) => reason);
   };
   world.reads = ['/failover/sessions/url'];
   expect(await findings()).toEqual(['RestartWouldFail']);
@@ -320,7 +320,7 @@ test('a record of release 0.5.0 is completed by the next pass, which restarts no
   const { world, restartJournal, minutes, publish } = await watching('web');
   await publish(east, 2);
   await minutes(1);
-  const { note, revision } = (await restartJournal.read()) as { note: RestartNote; revision: string };
+  const { note, revision } = (await restartJournal.read()) as { note: RestartRecord; revision: string };
   const { region, members, ...released } = note.hosts.sessions as Host;
   await restartJournal.replace({ ...note, hosts: { sessions: released }, services: {} }, revision);
   await minutes(1);
@@ -381,7 +381,7 @@ test('100 services that read none of their 10 caches fit into the record, and ar
   world.config = { ...many, datastores: Object.fromEntries(datastores) };
   const noted = async () => {
     await minutes(1);
-    return (await pass(noteRequest)).note;
+    return (await pass(restartRecordRequest)).note;
   };
   const first = await noted();
   expect(first?.services['production/web-99']?.findings?.map(({ detail }) => detail)).toEqual([

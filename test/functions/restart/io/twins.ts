@@ -1,4 +1,4 @@
-import type { RestartNote } from '../../../../functions/contract/restarts.ts';
+import type { RestartRecord } from '../../../../functions/contract/restarts.ts';
 import type { Parameters } from '../../../../functions/ports.ts';
 import type { RestartJournal } from '../../../../functions/restart-ports.ts';
 import { now } from '../../../support/sessions.ts';
@@ -7,7 +7,7 @@ import { answer } from '../fixtures.ts';
 /** The in-memory ports that `Restart` needs in addition to those in `test/support/ports.ts`. */
 
 export const restartJournalTwin = (): RestartJournal => {
-  let stored: { note: RestartNote; revision: string } | undefined;
+  let stored: { note: RestartRecord; revision: string } | undefined;
   return {
     read: async () => structuredClone(stored),
     replace: async (note, from) => {

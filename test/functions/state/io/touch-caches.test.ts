@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { keepingSecrets, secrets } from '../../../../functions/aws/secrets.ts';
+import { cachingSecrets, secrets } from '../../../../functions/aws/secrets.ts';
 import type { Access } from '../../../../functions/contract/config.ts';
 import type { PublishedEndpoint } from '../../../../functions/contract/published-endpoint.ts';
-import type { Target, TouchAnswer, TouchRequest } from '../../../../functions/contract/touch.ts';
+import type { Target, TouchRequest, TouchResponse } from '../../../../functions/contract/touch.ts';
 import type { Ports } from '../../../../functions/ports.ts';
-import { type TouchOrder, touchCaches } from '../../../../functions/state/io/touch-caches.ts';
+import { type TouchOptions, touchCaches } from '../../../../functions/state/io/touch-caches.ts';
 import { asReported } from '../../../../functions/state/targets.ts';
 import { createSecretsManager } from '../../../../sandbox/aws/services/secretsmanager.ts';
 import { realClock } from '../../../../sandbox/clock.ts';
@@ -18,7 +18,7 @@ const parameter = asReported({ primaryRegion: east, primary: endpointOf(east), p
  * Runs checks from us-west-2 with the real adapter, starting on a five-minute boundary. Both caches and the secret
  * start with the password `old`.
  */
-const setUp = ({ adapter = keepingSecrets, auth }: { adapter?: typeof secrets; auth?: Access['auth'] } = {}) => {
+const setUp = ({ adapter = cachingSecrets, auth }: { adapter?: typeof secrets; auth?: Access['auth'] } = {}) => {
   const manager = createSecretsManager({ clock: realClock, account });
   const store = (value: string) => manager.putSecret(west, 'sessions', value);
   const access = { tls: true, auth: auth ?? { secret: { [west]: store('old') } } };
@@ -34,7 +34,7 @@ const setUp = ({ adapter = keepingSecrets, auth }: { adapter?: typeof secrets; a
     if (state.isPrimaryLost) return { reach: 'unreachable', wrote: false } as const;
     return { reach: 'alive', wrote: !refused, ...refused } as const;
   };
-  const touch = async (_: string, { local, remote }: TouchRequest): Promise<TouchAnswer> => {
+  const touch = async (_: string, { local, remote }: TouchRequest): Promise<TouchResponse> => {
     if (local) state.tried.push(local.target.credentials?.password);
     return {
       seenAt: now,
@@ -49,7 +49,7 @@ const setUp = ({ adapter = keepingSecrets, auth }: { adapter?: typeof secrets; a
     datastore: { ...sessions, access },
     member: memberView(west, 'SECONDARY'),
   };
-  const check = (more: Partial<TouchOrder> = {}) => touchCaches(ports, { ...order, parameter, ...more });
+  const check = (more: Partial<TouchOptions> = {}) => touchCaches(ports, { ...order, parameter, ...more });
   return { state, store, check, login, reads: () => calls().length };
 };
 

@@ -9,27 +9,27 @@ import type {
 } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call } from '../../../service.ts';
 import type { AccountState, Snapshot } from '../account-state.ts';
-import { type ExportedFile, keyOf, startExport } from '../copy-snapshot.ts';
+import { buildShardFileKey, type ExportedFile, startExport } from '../copy-snapshot.ts';
 import { startManualSnapshot } from '../create-snapshot.ts';
-import type { Core } from '../model.ts';
+import { elasticacheErrors, required } from '../errors.ts';
+import type { ModelContext } from '../model.ts';
 import { regionalArn } from '../names.ts';
-import { refusals, required } from '../refusals.ts';
 import type { Behaviour } from '../settings.ts';
 import { liveSnapshots } from '../snapshots.ts';
-import { findCache, pageOf, shownCache, snapshotName, spelled } from './caches.ts';
+import { applyStatusCase, findCache, paginateServerless, snapshotName, toServerlessCache } from './caches.ts';
 
 /** Every operation except Describe returns a single snapshot. */
-type Answer = CreateServerlessCacheSnapshotResponse;
+type SnapshotResponse = CreateServerlessCacheSnapshotResponse;
 
 export const createServerlessCacheSnapshot =
   (state: AccountState) =>
-  (input: CreateServerlessCacheSnapshotRequest, call: Call): Answer => {
+  (input: CreateServerlessCacheSnapshotRequest, call: Call): SnapshotResponse => {
     const name = snapshotName(input.ServerlessCacheSnapshotName, 'ServerlessCacheSnapshotName');
     const cluster = findCache(state, call.region, input.ServerlessCacheName);
     const condition = state.conditions.get(cluster);
-    if (condition) throw refusals.serverlessState(`${cluster.id} is not in available state: ${condition}.`);
+    if (condition) throw elasticacheErrors.serverlessState(`${cluster.id} is not in available state: ${condition}.`);
     const snapshot = startManualSnapshot(state, { name, cluster, node: undefined, call });
-    return { ServerlessCacheSnapshot: shown(state, snapshot) };
+    return { ServerlessCacheSnapshot: toServerlessSnapshot(state, snapshot) };
   };
 
 export const describeServerlessCacheSnapshots =
@@ -38,65 +38,72 @@ export const describeServerlessCacheSnapshots =
     const [name, cache] = [input.ServerlessCacheSnapshotName, input.ServerlessCacheName].map((it) => it?.toLowerCase());
     if (name && state.core.behaviour.unknownServerlessSnapshot === 'not-found') find(state, region, name);
     const found = liveSnapshots(state, region, 'serverless').filter(
-      (one) => one.name === (name ?? one.name) && one.cluster.id === (cache ?? one.cluster.id),
+      (candidate) =>
+        candidate.name === (name ?? candidate.name) && candidate.cluster.id === (cache ?? candidate.cluster.id),
     );
-    const { items, ...more } = pageOf(input.SnapshotType === 'automated' ? [] : found, input);
-    return { ...more, ServerlessCacheSnapshots: items.map((one) => shown(state, one)) };
+    const { items, ...pagination } = paginateServerless(input.SnapshotType === 'automated' ? [] : found, input);
+    return {
+      ...pagination,
+      ServerlessCacheSnapshots: items.map((candidate) => toServerlessSnapshot(state, candidate)),
+    };
   };
 
 export const exportServerlessCacheSnapshot =
   (state: AccountState) =>
-  (input: ExportServerlessCacheSnapshotRequest, call: Call): Answer => {
+  (input: ExportServerlessCacheSnapshotRequest, call: Call): SnapshotResponse => {
     const snapshot = find(state, call.region, input.ServerlessCacheSnapshotName);
     const bucket = required(input.S3BucketName, 'S3BucketName');
-    if (snapshot.status !== 'available') throw busy(snapshot);
-    const files = filesOf(state.core, snapshot);
+    if (snapshot.status !== 'available') throw invalidStateError(snapshot);
+    const files = buildExportFiles(state.core, snapshot);
     startExport(state.core, { snapshot, bucket, files, gapMs: state.core.delays.nextExportedFile, call });
-    return { ServerlessCacheSnapshot: shown(state, snapshot) };
+    return { ServerlessCacheSnapshot: toServerlessSnapshot(state, snapshot) };
   };
 
 export const deleteServerlessCacheSnapshot =
   (state: AccountState) =>
-  (input: DeleteServerlessCacheSnapshotRequest, { region }: Call): Answer => {
+  (input: DeleteServerlessCacheSnapshotRequest, { region }: Call): SnapshotResponse => {
     const snapshot = find(state, region, input.ServerlessCacheSnapshotName);
-    if (snapshot.status !== 'available' && snapshot.status !== 'failed') throw busy(snapshot);
-    const last = shown(state, snapshot);
+    if (snapshot.status !== 'available' && snapshot.status !== 'failed') throw invalidStateError(snapshot);
+    const last = toServerlessSnapshot(state, snapshot);
     snapshot.status = 'deleted';
     snapshot.contents = [];
-    return { ServerlessCacheSnapshot: { ...last, Status: spelled(state.core, 'deleting') } };
+    return { ServerlessCacheSnapshot: { ...last, Status: applyStatusCase(state.core, 'deleting') } };
   };
 
-const find = (state: AccountState, region: string, asked: string | undefined): Snapshot => {
-  const name = required(asked, 'ServerlessCacheSnapshotName').toLowerCase();
-  const snapshot = liveSnapshots(state, region, 'serverless').find((one) => one.name === name);
+const find = (state: AccountState, region: string, requestedName: string | undefined): Snapshot => {
+  const name = required(requestedName, 'ServerlessCacheSnapshotName').toLowerCase();
+  const snapshot = liveSnapshots(state, region, 'serverless').find((candidate) => candidate.name === name);
   if (snapshot) return snapshot;
   throw new AwsError('ServerlessCacheSnapshotNotFoundFault', `Snapshot ${name} not found.`, { status: 404 });
 };
 
-const busy = ({ name, status }: Snapshot): AwsError =>
+const invalidStateError = ({ name, status }: Snapshot): AwsError =>
   new AwsError('InvalidServerlessCacheSnapshotStateFault', `Snapshot ${name} is in ${status} state.`);
 
 const layouts: Readonly<Record<Behaviour['serverlessExport'], (name: string, index: number) => string>> = {
-  folder: (name, index) => `${name}/${keyOf(name, index)}`,
-  several: (name, index) => `${name}/${keyOf(name, index)}`,
-  flat: keyOf,
+  folder: (name, index) => `${name}/${buildShardFileKey(name, index)}`,
+  several: (name, index) => `${name}/${buildShardFileKey(name, index)}`,
+  flat: buildShardFileKey,
   bare: (name) => `${name}.rdb`,
   unexpected: (name) => `${name}/parts/0001.gz`,
 };
 
-const filesOf = ({ behaviour: { serverlessExport }, backing }: Core, snapshot: Snapshot): readonly ExportedFile[] =>
+const buildExportFiles = (
+  { behaviour: { serverlessExport }, backing }: ModelContext,
+  snapshot: Snapshot,
+): readonly ExportedFile[] =>
   snapshot.contents
     .flatMap((content) => (serverlessExport === 'several' && backing.split ? backing.split(content, 3) : [content]))
     .map((content, index) => ({ content, key: layouts[serverlessExport](snapshot.name, index) }));
 
-const shown = (state: AccountState, snapshot: Snapshot): ServerlessCacheSnapshot => {
+const toServerlessSnapshot = (state: AccountState, snapshot: Snapshot): ServerlessCacheSnapshot => {
   const { core } = state;
   const { name, region, cluster, status, contents } = snapshot;
-  const { ServerlessCacheName, Engine, MajorEngineVersion } = shownCache(state, cluster);
+  const { ServerlessCacheName, Engine, MajorEngineVersion } = toServerlessCache(state, cluster);
   return {
     ServerlessCacheSnapshotName: name,
     SnapshotType: 'manual',
-    Status: spelled(core, status === 'exporting' && !core.behaviour.showsExporting ? 'available' : status),
+    Status: applyStatusCase(core, status === 'exporting' && !core.behaviour.showsExporting ? 'available' : status),
     ...(status !== 'creating' && {
       CreateTime: new Date(snapshot.takenAt),
       BytesUsedForCache: String(contents.reduce((sum, { size }) => sum + size, 0)),

@@ -1,0 +1,176 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { pollUntil } from '../../sandbox/drill/poll-until.ts';
+import { SandboxError } from '../../sandbox/world/options.ts';
+import { countersIn, key } from '../../test/clients/multi-db/stage.ts';
+import type { Writer } from '../../test/clients/multi-db/writer.ts';
+import { type Datastore, datastore, east, west } from './datastore.ts';
+import { type ClientPhase, type ClientResults, findSteadyWritesStart } from './judge.ts';
+import type { Client } from './libraries.ts';
+
+export const outageMs = 12_000;
+/** With default settings, some libraries fail back to the first member after two minutes. */
+const afterOutageMs = 120_000;
+export const stalePrimaryMs = 30_000;
+/** The time that writers have to resume writing after the key changes. */
+const afterChangeMs = 15_000;
+const timeoutMs = 180_000;
+
+type Writers = ReadonlyMap<Client, Writer>;
+
+interface RunningScenario extends Datastore {
+  /** These processes write throughout the scenario. */
+  readonly running: Writers;
+}
+
+const waitAtMost = (ms: number, condition: () => boolean | Promise<boolean>): Promise<boolean> => {
+  const end = Date.now() + ms;
+  return pollUntil(condition, { isOver: () => Date.now() > end });
+};
+
+const waitFor = async (what: string, condition: () => boolean | Promise<boolean>): Promise<void> => {
+  if (!(await waitAtMost(timeoutMs, condition))) throw new SandboxError(`timed out waiting for ${what}`);
+};
+
+const allWrite = (since: number, ...groups: readonly Writers[]): boolean =>
+  groups
+    .flatMap((group) => [...group.values()])
+    .every(({ written }) => findSteadyWritesStart(written, since) !== undefined);
+
+const programsOf = (writers: Writers): Writers => new Map([...writers].filter(([{ kind }]) => kind === 'program'));
+
+/**
+ * Starts one process per second, beginning with the programs. On two cores, they would starve each other if they all
+ * started together.
+ */
+const startAll = async ({ start }: Datastore, clients: Iterable<Client>): Promise<Writers> => {
+  const { program = [], defaults = [] } = Object.groupBy(clients, ({ kind }) => kind);
+  const writers = new Map<Client, Writer>();
+  for (const client of [...program, ...defaults]) {
+    if (writers.size > 0) await wait(1_000);
+    writers.set(client, start(client));
+  }
+  return writers;
+};
+
+const stopAll = (writers: Writers): void => {
+  for (const writer of writers.values()) writer.stop();
+};
+
+/** Waits until a new epoch for this Region first appears on a member after `since`, and returns that time. */
+const waitForKey = async ({ firstShown }: Datastore, region: string, since: number): Promise<number> => {
+  const shownAt = () => [...firstShown].find(([value, at]) => value.endsWith(` ${region}`) && at >= since)?.[1];
+  await waitFor(`the key to point to ${region}`, () => shownAt() !== undefined);
+  return Number(shownAt());
+};
+
+const isLinked = async (redis: Redis): Promise<boolean> =>
+  (await redis.info('replication')).includes('master_link_status:up');
+
+const acceptsConnections = ({ options: { host, port = 0 } }: Redis): Promise<boolean> => {
+  const socket = connect({ host, port, signal: AbortSignal.timeout(100) });
+  return once(socket, 'connect')
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => socket.destroy());
+};
+
+const outage = async (cast: RunningScenario): Promise<ClientPhase> => {
+  const { world, running, firstShown } = cast;
+  const begunAt = Date.now();
+  world.blackout(east);
+  const [fresh] = await Promise.all([startAll(cast, running.keys()), wait(outageMs)]);
+  world.heal(east);
+  // The sandbox takes a moment to start listening again, which must not count against the clients.
+  await waitFor(`${east} to accept connections`, () => acceptsConnections(cast.eastRedis));
+  const turnedAt = Date.now();
+  await waitAtMost(afterOutageMs, () => allWrite(turnedAt, running, fresh));
+  stopAll(fresh);
+  if (firstShown.size > 1) throw new SandboxError('the short outage caused a failover: run this on an idle machine');
+  // The functions must detect that replication has resumed, or they would block the next failover.
+  await wait(Math.max(0, turnedAt + 30_000 - Date.now()));
+  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+};
+
+/** Waits for the writers to follow a move to `region` that is just starting. */
+const move = async (cast: RunningScenario, region: string): Promise<ClientPhase> => {
+  const begunAt = Date.now();
+  const fresh = await startAll(cast, cast.running.keys());
+  const turnedAt = await waitForKey(cast, region, begunAt);
+  await waitAtMost(afterChangeMs, () => allWrite(turnedAt, cast.running, fresh));
+  stopAll(fresh);
+  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+};
+
+const failover = (cast: RunningScenario): Promise<ClientPhase> => {
+  cast.world.blackout(east);
+  return move(cast, west);
+};
+
+/**
+ * Clients can reach the old primary again. It cannot reach the new primary, so it still accepts writes and its key
+ * points to itself.
+ */
+const stalePrimary = async (cast: RunningScenario): Promise<ClientPhase> => {
+  const begunAt = Date.now();
+  cast.world.heal(east);
+  cast.world.cut(east, west);
+  await cast.eastRedis.ping();
+  const [fresh] = await Promise.all([startAll(cast, cast.running.keys()), wait(stalePrimaryMs)]);
+  stopAll(fresh);
+  return { begunAt, turnedAt: begunAt, endedAt: Date.now(), fresh };
+};
+
+/** Fails back to the home Region. A run that starts too soon after the Region recovers is held, so it is retried. */
+const switchover = async (cast: RunningScenario): Promise<ClientPhase> => {
+  const { world, eastRedis } = cast;
+  await waitFor(`${east} to replicate from ${west}`, () => isLinked(eastRedis));
+  const input = { datastore, mode: 'switchover' };
+  const hasMoved = async (): Promise<boolean> => {
+    const { output = '{}' } = await world.execution(await world.startExecution(east, input));
+    return JSON.parse(output).outcome !== 'held' || wait(5_000, false);
+  };
+  const [act] = await Promise.all([move(cast, east), waitFor('a switchover', hasMoved)]);
+  return act;
+};
+
+/** Damages the key on the primary and waits until the functions have repaired it. Only the programs read the key. */
+const damage = async (cast: RunningScenario, corrupt: (redis: Redis) => Promise<unknown>): Promise<ClientPhase> => {
+  const { eastRedis } = cast;
+  const before = await eastRedis.get(key);
+  const begunAt = Date.now();
+  await corrupt(eastRedis);
+  const repair = waitFor('the key to be repaired', async () => (await eastRedis.get(key)) === before).then(Date.now);
+  const [fresh, turnedAt] = await Promise.all([startAll(cast, programsOf(cast.running).keys()), repair]);
+  await waitAtMost(afterChangeMs, () => allWrite(turnedAt, fresh));
+  stopAll(fresh);
+  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+};
+
+/** Runs every phase in real time. Each phase starts and stops its own new processes. */
+export const runClientScenario = async (stage: Datastore, clients: readonly Client[]): Promise<ClientResults> => {
+  const { world, eastRedis, westRedis } = stage;
+  const startedAt = await waitForKey(stage, east, 0);
+  const cast = { ...stage, running: await startAll(stage, clients) };
+  await waitFor('every client to write', () => allWrite(0, cast.running));
+  // `Probe` must observe the heartbeat advancing before it can detect that replication has stopped.
+  await wait(Math.max(0, startedAt + 25_000 - Date.now()));
+  const acts = {
+    outage: await outage(cast),
+    failover: await failover(cast),
+    untold: await stalePrimary(cast),
+  };
+  const apart = { east: await countersIn(eastRedis), west: await countersIn(westRedis) };
+  world.mend(east, west);
+  const later = {
+    switchover: await switchover(cast),
+    deleted: await damage(cast, (redis) => redis.del(key)),
+    nonsense: await damage(cast, (redis) => redis.set(key, 'nonsense')),
+  };
+  stopAll(cast.running);
+  return { running: cast.running, acts: { ...acts, ...later }, apart, kept: await countersIn(eastRedis) };
+};

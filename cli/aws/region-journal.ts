@@ -1,0 +1,28 @@
+import { journal } from '../../functions/aws/journal.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { variables } from '../../functions/contract/settings.ts';
+import type { Journal } from '../../functions/ports.ts';
+import type { Session } from '../session.ts';
+import { callWithTimeout } from './connect-to-aws.ts';
+import { reconcileVariables, type Variables } from './reconcile-variables.ts';
+
+/** All datastores share one journal and its connections. */
+const openJournals = new WeakMap<Variables, Journal>();
+
+/**
+ * Opens a Region's journal. CloudFormation generates the table name, so it is read from the environment of `Reconcile`.
+ */
+export const openRegionJournal = async (session: Session, region: Region): Promise<Journal> => {
+  const environment = await reconcileVariables(session, region);
+  const open =
+    openJournals.get(environment) ??
+    journal(session.world(region, { journalTable: environment[variables.journalTable] }));
+  openJournals.set(environment, open);
+  return open;
+};
+
+/** Reads a datastore's incident from a Region's journal. Returns the failure if the read fails or times out. */
+export const readRegionIncident = (
+  session: Session,
+  { name, region }: { readonly name: string; readonly region: Region },
+) => callWithTimeout(session, region, async () => (await openRegionJournal(session, region)).readIncident(name));

@@ -1,0 +1,45 @@
+import { objects } from '../../functions/aws/objects.ts';
+import { type FoundBackup, markAbandonedClusterBackups } from '../../functions/backups/choose-backup.ts';
+import { readBackups } from '../../functions/backups/io/read-backups.ts';
+import type { BackedUpCache } from '../../functions/contract/backups.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import type { CallResult } from '../../functions/ports.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import type { Session } from '../session.ts';
+import { readParameters } from './read-cache.ts';
+
+/** The backups of a cache that are stored in one Region. */
+export interface RegionBackups {
+  readonly region: Region;
+  readonly found: CallResult<readonly FoundBackup[]>;
+}
+
+/** Lists the backups in both Regions, and marks the same ones as suspect that a restore would. Never rejects. */
+export const listStoredBackups = async (
+  session: Session,
+  [name, cache]: readonly [string, BackedUpCache],
+): Promise<readonly RegionBackups[]> => {
+  const [parameters, stored] = await Promise.all([
+    readParameters(session, [name, cache]),
+    Promise.all(Object.keys(cache.replicationGroups).map((region) => listRegionBackups(session, { region, name }))),
+  ]);
+  const inUse = withHighestEpoch(parameters.map(({ published }) => valueIfAnswered(published)));
+  return stored.map(({ region, found }) => ({
+    region,
+    found: found.outcome === 'answered' ? { ...found, value: markAbandonedClusterBackups(found.value, inUse) } : found,
+  }));
+};
+
+/** Lists the backups in one Region's buckets. Never rejects. */
+export const listRegionBackups = async (
+  session: Session,
+  { region, name }: { readonly region: Region; readonly name: string },
+): Promise<RegionBackups> => {
+  const world = session.world(region);
+  const found = await callWithTimeout(session, region, () =>
+    readBackups({ objects: objects(world) }, world.settings, name),
+  );
+  return { region, found };
+};

@@ -1,0 +1,49 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isGone } from '../../functions/backups/advice/condition.ts';
+import { listRecoveryClusters } from '../../functions/backups/advice/restore-targets.ts';
+import { getRecoveryRegion } from '../../functions/backups/checks/recovery-region.ts';
+import type { Advice } from '../../functions/contract/advice.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { evaluateActiveCluster } from '../caches/cache-clients.ts';
+import { pickRestoreTarget, withUsableSpares } from '../caches/cache-clusters.ts';
+import type { CacheState } from '../caches/read-cache.ts';
+import { restoreCommand, rowNames } from '../restore/batch.ts';
+
+/** The options for `gdf restore`, or `status` if the next step is not a restore. */
+export type CacheExit = { readonly fresh?: true; readonly region: Region } | 'status';
+
+/** A backed-up cache that an evacuation does not move. */
+export interface RemainingCache {
+  readonly name: string;
+  readonly way: CacheExit;
+}
+
+/**
+ * Builds one command for each group of caches that move the same way. The command lists the caches, because `--all`
+ * might include others. Pure.
+ */
+export const buildCacheExitCommands = (caches: readonly RemainingCache[]): readonly Advice[] =>
+  caches.flatMap(({ name, way }) => {
+    if (way === 'status') return gdfCommand('status', name);
+    const names = rowNames(caches.filter((each) => isDeepStrictEqual(each.way, way)));
+    return name === names[0] ? restoreCommand(names, way) : [];
+  });
+
+/**
+ * Decides how to move a cache's clients out of a Region. A cache that may still have its data is migrated with that
+ * data. If a run or a cluster blocks the restore, `gdf status` shows the next step. Pure.
+ */
+export const planCacheExit = (reading: CacheState, from: Region): CacheExit => {
+  const { cache, run } = reading;
+  if (run) return 'status';
+  const region = getRecoveryRegion(cache, from);
+  const sourceRegion = reading.regions.find((each) => each.region === from);
+  // For the first few minutes of a Region outage, no outage is recorded yet, but the cluster cannot be read.
+  const isLost =
+    isGone(evaluateActiveCluster(reading)?.condition ?? 'unknown') || !valueIfAnswered(sourceRegion?.cluster);
+  if (!isLost) return { fresh: true, region };
+  const { found } = pickRestoreTarget(reading, listRecoveryClusters(withUsableSpares(reading), { region: from }));
+  return valueIfAnswered(found) ? 'status' : { region };
+};

@@ -1,0 +1,59 @@
+import type { ConfigInput } from '../../functions/contract/config.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { getKindTraits } from '../../functions/contract/kinds.ts';
+import { gdf, sandboxProgram } from '../programs.ts';
+import { terminal } from '../terminal.ts';
+import { hang, shellWord } from '../text.ts';
+
+export const warn = (lines: readonly string[]): void =>
+  terminal.say(...lines.map((text) => ({ text, style: 'warn' as const })));
+
+export const printList = (heading: string, items: readonly string[]): void => {
+  if (items.length > 0)
+    terminal.say('', { text: heading, style: 'strong' }, ...items.map((item) => ['  - ', hang, item]));
+};
+
+const infrastructureAsCodeWarning =
+  'If Terraform or CloudFormation manages these caches, its next run may undo a failover or a restore. Protect them first: see docs/terraform.md#protect-your-caches';
+
+interface GeneratedConfig {
+  readonly config: ConfigInput;
+  readonly to: string;
+  readonly dryRun?: true | undefined;
+}
+
+/** Suggests deploying only if the configuration is complete and does not replace a deployed one. */
+export const printRemainingSteps = (
+  problems: readonly string[],
+  replacing: readonly string[],
+  { to, dryRun, config }: GeneratedConfig,
+): void => {
+  warn(['', infrastructureAsCodeWarning]);
+  printList('Fix these problems before you deploy:', problems);
+  if (replacing.length > 0) warn(['', ...replacing]);
+  else if (problems.length === 0 && !dryRun)
+    terminal.say(
+      '',
+      'Review the configuration and add your email addresses to pageTo.',
+      `To rehearse without AWS: ${sandboxProgram} up${configOption(to)}`,
+      `To deploy after you add the stacks to your CDK app: npx cdk deploy "${deploymentNames(config).stem}-*"`,
+    );
+};
+
+/**
+ * Warns about caches that require a restore test to show that they can be restored. Prints nothing if there are none.
+ */
+export const warnAboutUnprovenCaches = ({ backups = {} }: ConfigInput, file: string): void => {
+  const names = Object.entries(backups).flatMap(([name, cache]) => (getKindTraits(cache).needsProof ? name : []));
+  if (names.length === 0) return;
+  warn([
+    '',
+    'A serverless cache is unproven until a restore test has passed in your account. We are not aware of any confirmed restore of a serverless cache from S3.',
+  ]);
+  terminal.say(
+    ...names.map((name) => `After the first backup of ${name}: ${gdf} restore ${name} --test${configOption(file)}`),
+  );
+};
+
+/** The option that later commands need to find the file. */
+const configOption = (file: string): string => (file === 'failover.config.ts' ? '' : ` --config ${shellWord(file)}`);

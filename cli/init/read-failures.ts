@@ -1,0 +1,62 @@
+import type { Region } from '../../functions/contract/region.ts';
+import { isThrottled } from '../../functions/shared/call-result.ts';
+import { type CallTarget, explainFailure, isRejected } from '../failure.ts';
+
+/** A resource that `gdf init` could not read, and the error. `region` is absent for Route 53. */
+export interface ReadFailure {
+  readonly what: string;
+  readonly region?: Region;
+  readonly detail: string;
+}
+
+/** Above this limit, Regions are counted instead of listed, because a policy may deny dozens of them. */
+const maxListedRegions = 5;
+
+/**
+ * Returns one line per unreadable resource, listing each cause once. If a line only counts Regions that may have
+ * caches, it also lists the Regions in `reached` that were read. Pure.
+ */
+export const describeReadFailures = (
+  all: readonly ReadFailure[],
+  place: Omit<CallTarget, 'region'>,
+  reached: readonly Region[] = [],
+): readonly string[] =>
+  [...Map.groupBy(all, ({ what }) => what)].map(([what, failures]) => {
+    const causes = [...Map.groupBy(failures, (failure) => describeCause(failure, place))];
+    const isAbbreviated = causes.some(([cause, { length }]) => length > maxListedRegions && cause !== notEnabled);
+    const read = reached.filter((region) => !failures.some((failure) => failure.region === region));
+    const listed = causes.map(([cause, group]) => `${formatRegions(group)}: ${cause}`).join('; also');
+    return `Could not read ${what}${listed}${isAbbreviated && read.length > 0 ? `. The read succeeded only in ${read.join(', ')}` : ''}`;
+  });
+
+const notEnabled = 'the credentials were rejected, which can mean that the Region is not enabled for the account';
+
+/** Removes the Region name, even from ARNs, so that identical failures in different Regions produce the same text. */
+const describeCause = ({ region, detail }: ReadFailure, place: Omit<CallTarget, 'region'>): string => {
+  if (region === undefined) return explainFailure(detail, { ...place, region: 'Route 53' });
+  if (isRejected(detail)) return notEnabled;
+  return explainFailure(detail, { ...place, region })
+    .replaceAll(` in ${region}`, '')
+    .replace(new RegExp(`(?<=^| )${region}(?= )`, 'g'), 'AWS')
+    .replaceAll(region, '*')
+    .replace(/\.$/, '');
+};
+
+const formatRegions = (failures: readonly ReadFailure[]): string => {
+  const regions = failures.flatMap(({ region }) => region ?? []);
+  if (regions.length === 0) return '';
+  return ` in ${regions.length > maxListedRegions ? `${regions.length} Regions` : regions.join(', ')}`;
+};
+
+/**
+ * Retries a call that is still throttled after the SDK's own retries and backoff. Quotas apply to the whole account.
+ * For example, Route 53 allows five requests per second.
+ */
+export const retryIfThrottled = async <T>(call: () => Promise<T>, retries = 3): Promise<T> => {
+  try {
+    return await call();
+  } catch (error) {
+    if (retries === 0 || !isThrottled(error)) throw error;
+    return retryIfThrottled(call, retries - 1);
+  }
+};

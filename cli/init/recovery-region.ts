@@ -1,0 +1,43 @@
+import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts';
+import { requireOneOf } from '../require-one-of.ts';
+import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
+import type { Candidate } from './cache-names.ts';
+import type { CacheToBackUp } from './read-settings.ts';
+
+/**
+ * Parses a comma-separated list of Regions. Throws `UsageError` if one is not in the same partition as `region`. Pure.
+ */
+export const parseRegionList = (list: string, region: string): readonly string[] =>
+  list
+    .split(',')
+    .map((word) => requireOneOf('Region in this partition', word.trim(), awsRegions[partitionOf(region) ?? ''] ?? []));
+
+/**
+ * Assigns each cache the first specified Region that is not its home Region. If none is specified, prompts the user on
+ * a terminal. gdf never picks a Region itself, because data residency rules may apply.
+ */
+export const assignRecoveryRegions = async (
+  caches: readonly Candidate[],
+  { named, mayAsk }: { readonly named: readonly string[]; readonly mayAsk: boolean },
+): Promise<readonly CacheToBackUp[]> => {
+  const [first] = caches;
+  if (!first && named.length > 0)
+    throw new UsageError('--backup-region is for caches without a Global Datastore: specify them, or add --all');
+  const regions = first && named.length === 0 && mayAsk ? await promptForRegions(caches, first.cluster.region) : named;
+  const planned = caches.map((cache) => ({ ...cache, away: regions.find((each) => each !== cache.cluster.region) }));
+  if (regions.length > 0 && planned.every(({ away }) => away === undefined))
+    throw new UsageError(
+      `${formatCaches(caches)} would be lost together with any backups in ${regions[0]}: specify a different Region`,
+    );
+  return planned;
+};
+
+const promptForRegions = async (caches: readonly Candidate[], home: string): Promise<readonly string[]> => {
+  terminal.say('', `Backups of ${formatCaches(caches)} need a second Region in which your application could run.`);
+  const answer = await terminal.ask('Type the Region, or press Enter to fill it in later: ');
+  return answer === '' ? [] : parseRegionList(answer, home);
+};
+
+const formatCaches = (caches: readonly Candidate[]): string =>
+  caches.map(({ name, cluster }) => `${name} (${cluster.region})`).join(', ');

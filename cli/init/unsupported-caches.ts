@@ -1,0 +1,95 @@
+import type { GlobalReplicationGroup, ReplicationGroup } from '@aws-sdk/client-elasticache';
+import { isPublicHost } from '../../functions/shared/host.ts';
+import { getClusterId } from './cache-names.ts';
+import type { Cluster, RegionInventory } from './inventory.ts';
+import type { ProtectedCache } from './read-protected.ts';
+
+/** A cache that `gdf init` cannot protect. */
+export interface UnsupportedCache {
+  readonly id: string;
+  readonly region: string;
+  readonly why: string;
+}
+
+/**
+ * Lists every cache that cannot be protected by a failover or by `backups`, with the reason and an alternative. All
+ * such reasons are defined in this file. Pure.
+ */
+export const listUnsupportedCaches = (
+  inventories: readonly RegionInventory[],
+  deployed: readonly ProtectedCache[],
+): readonly UnsupportedCache[] => {
+  const globals = inventories.flatMap(({ globals = [] }) => globals);
+  return inventories.flatMap(({ region, clusters, memcached }) => [
+    ...clusters.flatMap((cluster) => {
+      const global = getGlobalDatastoreId(cluster.group);
+      const why = global
+        ? findFailoverBlocker(global, globals)
+        : findBackupBlocker(cluster, { neighbours: clusters, deployed });
+      return why === undefined ? [] : { id: getClusterId(cluster), region, why };
+    }),
+    ...memcached.map((id) => ({ id, region, why: memcachedReason })),
+  ]);
+};
+
+/** Lists the clusters outside Global Datastores that `backups` can protect. Pure. */
+export const listBackupCandidates = (
+  inventories: readonly RegionInventory[],
+  deployed: readonly ProtectedCache[],
+): readonly Cluster[] =>
+  inventories.flatMap(({ clusters: neighbours }) =>
+    neighbours.filter(
+      (each) => !getGlobalDatastoreId(each.group) && findBackupBlocker(each, { neighbours, deployed }) === undefined,
+    ),
+  );
+
+/** Returns the ID of the Global Datastore that the cluster belongs to. */
+export const getGlobalDatastoreId = (group: ReplicationGroup): string | undefined =>
+  group.GlobalReplicationGroupInfo?.GlobalReplicationGroupId;
+
+const memcachedReason =
+  'Memcached cannot be backed up to another Region. Run a second pool in that Region, or migrate to Valkey';
+
+const findFailoverBlocker = (id: string, globals: readonly GlobalReplicationGroup[]): string | undefined => {
+  const global = globals.find((each) => each.GlobalReplicationGroupId === id);
+  if (!global) return `its Global Datastore ${id} could not be read`;
+  return (global.Members ?? []).length > 1 ? undefined : `its Global Datastore ${id} has no secondary: add one`;
+};
+
+/** These limits are documented in docs/backup-reference.md. `neighbours` are the clusters in the same Region. */
+const findBackupBlocker = (cluster: Cluster, { neighbours, deployed }: RegionContext): string | undefined => {
+  const { Status = '', Description = '', DataTiering, CacheNodeType, NetworkType, IpDiscovery } = cluster.group;
+  const [, cache, isTest] = restoredDescriptionPattern.exec(Description) ?? [];
+  if (terminalStatuses.includes(Status)) return `its status is ${Status}`;
+  if (isTest) return `it is a restore test cluster for ${cache}`;
+  if (deployed.some(({ name }) => name === cache))
+    return `it was restored from ${cache} and belongs to the deployed configuration`;
+  if (DataTiering === 'enabled') return 'AWS cannot export a cluster with data tiering. Add it to a Global Datastore';
+  if (CacheNodeType === 'cache.t1.micro')
+    return 'AWS does not support snapshots of cache.t1.micro nodes. Change its node type';
+  if (NetworkType === 'ipv6')
+    return 'the functions cannot reach an IPv6-only cache. Restore a snapshot of it to a dual-stack cache';
+  if (isPublicHost(cluster.group.ConfigurationEndpoint?.Address))
+    return 'it has a public endpoint, but a restore creates a cache in a VPC. Move it and its clients into a VPC';
+  if (cluster.isClassic) return 'the functions cannot reach a node outside a VPC. Restore a snapshot of it into a VPC';
+  if (cluster.group.ClusterEnabled && IpDiscovery === 'ipv6')
+    return 'to back it up, first set its IP discovery to ipv4';
+  // After the node is deleted, the functions would mistake that group for its restored cluster.
+  if (
+    cluster.kind === 'node' &&
+    neighbours.some((each) => each.kind === undefined && getClusterId(each) === getClusterId(cluster))
+  )
+    return 'a replication group has the same ID as this node. Make the node the primary of a new replication group';
+  return undefined;
+};
+
+interface RegionContext {
+  readonly neighbours: readonly Cluster[];
+  readonly deployed: readonly ProtectedCache[];
+}
+
+/** The states in which a cache has no data or is about to lose it. */
+const terminalStatuses = ['deleting', 'deleted', 'create-failed', 'restore-failed'];
+
+/** Matches the description that a restore sets on its cluster. */
+const restoredDescriptionPattern = /^([a-z0-9-]+)(, tested by \S+)?, restored from \S+/;

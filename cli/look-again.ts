@@ -1,9 +1,0 @@
-import { maxTimeoutSeconds } from './options.ts';
-import { gdf } from './programs.ts';
-
-/** Suggests repeating the command with a longer timeout after a failed read. Pure. */
-export const lookAgain = (command: string, flags: string): string => {
-  const [given = '', seconds = 0] = / --timeout (\S+)/.exec(flags) ?? [];
-  const longer = Math.min(Math.max(15, 2 * Number(seconds)), maxTimeoutSeconds);
-  return `To retry with a longer timeout: ${gdf} ${command} --timeout ${longer}${flags.replace(given, '')}`;
-};

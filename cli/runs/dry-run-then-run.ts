@@ -1,0 +1,72 @@
+import { warnOnConfigDrift } from '../deployed.ts';
+import type { ChangeOptions, Session } from '../session.ts';
+import { terminal } from '../terminal.ts';
+import type { Line } from '../text.ts';
+import { pageLines } from './page-lines.ts';
+import { confirm } from './prompts.ts';
+import { type FinishedRun, type Request, runWorkflow, type Workflow } from './run-workflow.ts';
+
+/**
+ * The options of a command that starts a run. `request` contains the input fields other than the datastore or cache.
+ */
+export type RunOptions = ChangeOptions & { readonly request: Request };
+
+/** A run to start, and the change that the user must confirm. */
+export interface RunPlan {
+  readonly workflow: Workflow;
+  readonly region: string;
+  readonly request: Request;
+  /** The name that the user types to confirm. */
+  readonly name: string;
+  readonly change: string;
+  /** Additional warnings to show with the dry run, before the user confirms. */
+  readonly warnings?: (() => Promise<readonly Line[]>) | undefined;
+  /**
+   * Optionally waits for the condition that blocked the dry run to clear, given its output. Returns whether it waited.
+   */
+  readonly waitOut?: ((output: unknown) => Promise<boolean>) | undefined;
+}
+
+/** Shows what a run would do without changing anything. Returns the exit status. */
+export const showDryRun = async (session: Session, plan: Omit<RunPlan, 'name' | 'change'>): Promise<number> => {
+  const dryRunResult = await dryRun(session, plan);
+  return printRunResult(session, dryRunResult, dryRunResult.result === 'done' ? await plan.warnings?.() : []);
+};
+
+/** Starts a run, follows it, and prints its result. Returns the exit status. */
+export const runAndPrint = async (session: Session, plan: Omit<RunPlan, 'name' | 'change'>): Promise<number> =>
+  printRunResult(session, await runWorkflow(session, plan));
+
+/** Shows what a run would do, and starts it if nothing blocks it and the user confirms. Returns the exit status. */
+export const dryRunThenRun = async (session: Session, plan: RunPlan, yes: true | undefined): Promise<number> => {
+  terminal.say('Starting with a dry run, which does not change anything:');
+  const first = await dryRun(session, plan);
+  const hasWaited = first.result === 'held' && (await plan.waitOut?.(first.output));
+  const dryRunResult = hasWaited ? await dryRun(session, plan) : first;
+  if (dryRunResult.result !== 'done') return printRunResult(session, dryRunResult);
+  terminal.say('', ...pageLines(dryRunResult.page, session), '', ...((await plan.warnings?.()) ?? []));
+  if (!yes) await confirm(plan.change, plan.name);
+  return runAndPrint(session, plan);
+};
+
+const dryRun = async (session: Session, plan: Omit<RunPlan, 'name' | 'change'>): Promise<FinishedRun> => {
+  const [ended] = await Promise.all([
+    runWorkflow(session, { ...plan, request: { ...plan.request, dryRun: true } }),
+    warnOnConfigDrift(session, plan.region),
+  ]);
+  return ended;
+};
+
+/** Prints the result, with the warnings before the summary line. Returns the exit status. */
+export const printRunResult = (
+  session: Session,
+  { page, verdict, output, result }: FinishedRun,
+  warnings: readonly Line[] = [],
+): number => {
+  const isJson = session.output === 'json';
+  if (isJson) terminal.printData(output);
+  else terminal.print('', ...pageLines(page, session), '');
+  terminal.say(...warnings);
+  if (!isJson) terminal.print(verdict);
+  return result === 'done' ? 0 : 1;
+};

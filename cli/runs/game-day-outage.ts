@@ -1,0 +1,133 @@
+import { parameters } from '../../functions/aws/parameters.ts';
+import type { Datastore } from '../../functions/contract/config.ts';
+import { DeployedSettings, settingsVariable } from '../../functions/contract/deployed-settings.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { type GameDay, GameDayState, type HeldOutage } from '../../functions/contract/game-day.ts';
+import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseJson } from '../../functions/contract/parse-json.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { isPausing } from '../../functions/paging/lead/game-day.ts';
+import { getErrorMessage } from '../../functions/shared/errors.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import { reconcileVariables } from '../aws/reconcile-variables.ts';
+import { listPendingApprovals, type PendingApproval } from '../operator/pending-approvals.ts';
+import { sendApprovalResponse, showPendingApproval } from '../operator/respond-to-request.ts';
+import { gdf } from '../programs.ts';
+import type { Session } from '../session.ts';
+import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
+import type { Step } from './follow-run.ts';
+import { confirm } from './prompts.ts';
+
+/**
+ * Returns the deployed `outageLimit`, or the value in the local file if the Region does not respond. Throws
+ * `UsageError` if there is none, because a Region on an earlier release would reject the request, which pages the
+ * on-call engineer.
+ */
+export const readOutageLimit = async (
+  session: Session,
+  { name, datastore, region }: { readonly name: string; readonly datastore: Datastore; readonly region: Region },
+): Promise<number> => {
+  const configuredLimit = datastore.gameDays?.outageLimit;
+  if (configuredLimit === undefined)
+    throw new UsageError(`${name} does not have gameDays.outageLimit in your configuration file: add it and deploy`);
+  const read = await callWithTimeout(session, region, () => reconcileVariables(session, region));
+  if (read.outcome !== 'answered') return configuredLimit;
+  const limit = DeployedSettings.safeParse(parseJson(read.value[settingsVariable])).data?.[name]?.[2];
+  if (typeof limit === 'number') return limit;
+  throw new UsageError(`gameDays.outageLimit for ${name} is not deployed in ${region}: deploy it first`);
+};
+
+interface Operator {
+  readonly by: string;
+  /**
+   * `ask` prompts the user at this terminal, `give` approves on the user's behalf, and `leave` leaves the request to
+   * others.
+   */
+  readonly approval: 'ask' | 'give' | 'leave';
+}
+
+/**
+ * Performs the operator's tasks while gdf follows a game day with an outage: it shows the approval request and
+ * acknowledges the failover. Call `finish` when the game day has ended.
+ */
+export const handleGameDayOutage = (session: Session, operator: Operator) => {
+  const cancellation = new AbortController();
+  let responding: Promise<void> | undefined;
+  let hasWarned = false;
+  /** The game day reports its outage every few seconds, so the next report triggers a retry. */
+  const scheduleRetry = (failure: string | undefined): void => {
+    responding = undefined;
+    if (failure === undefined || hasWarned || cancellation.signal.aborted) return;
+    hasWarned = true;
+    terminal.say({ text: `Could not read the approval request: ${failure}. Retrying.`, style: 'warn' });
+  };
+  let acknowledging: Promise<void> | undefined;
+  const onStep = ({ kind, state, payload }: Step): void => {
+    if (kind !== 'left' || state !== 'HoldOutage') return;
+    const { day, movedAway } = parseKnownParts(GameDayState, payload) ?? {};
+    const { call, givenUp, promotingSince, askedAt } = movedAway?.held ?? {};
+    if (!day) return;
+    if (call ?? givenUp ?? promotingSince) cancellation.abort();
+    else if (askedAt && operator.approval !== 'leave')
+      responding ??= listPendingApprovals(session, { name: day.datastore, regions: [day.away] }).then(
+        ({ open: [question], unread: [failure] }) =>
+          question ? approve(session, { ...operator, day, question }, cancellation.signal) : scheduleRetry(failure),
+        (error: unknown) => scheduleRetry(getErrorMessage(error)),
+      );
+    // The cooldown would prevent a real automatic failover during the soak period and for an hour afterwards.
+    if (call && movedAway?.isMoved) acknowledging ??= acknowledge(session, { ...operator, day, call });
+  };
+  const finish = async (): Promise<void> => {
+    cancellation.abort();
+    await Promise.all([responding, acknowledging]);
+  };
+  return { onStep, finish };
+};
+
+/** Never rejects, because the game day continues and anyone else can respond. */
+const approve = async (
+  session: Session,
+  { by, approval, day, question }: Operator & { day: GameDay; question: PendingApproval },
+  cancellation: AbortSignal,
+): Promise<void> => {
+  const { datastore: name } = day;
+  if (cancellation.aborted) return;
+  try {
+    terminal.say('');
+    showPendingApproval(session, question);
+    if (approval === 'ask') await confirm(`You will approve as ${by}.`, name, cancellation);
+    // Advance consent does not cover a failover for a real outage.
+    else if (!isPausing(question.gameDayPause, Date.now())) return;
+    await sendApprovalResponse(session, question, { by, reason: `game day ${day.execution.name}` });
+    terminal.say(`Approved as ${by}.`);
+  } catch (error) {
+    if (cancellation.aborted) return;
+    const command = `${gdf} approve ${name}${session.flags}`;
+    terminal.say({ text: `Not approved: ${getErrorMessage(error)}`, style: 'warn' });
+    terminal.say(`Writes are still paused. Approve in another terminal, or add --decline to give up: ${command}`);
+  }
+};
+
+/**
+ * The acknowledgement identifies this promotion, so it never ends the cooldown of another one. If it fails, the game
+ * day's result includes the command.
+ */
+const acknowledge = async (
+  session: Session,
+  { by, day, call }: Operator & { day: GameDay; call: NonNullable<HeldOutage['call']> },
+): Promise<void> => {
+  const { epoch, calledAt: promotedAt } = call;
+  const reason = `game day ${day.execution.name}`;
+  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by, reason });
+  const write = (region: Region) =>
+    callWithTimeout(session, region, () =>
+      parameters(session.world(region)).write(
+        deploymentNames(session.config).acknowledgedParameter(day.datastore),
+        value,
+      ),
+    );
+  const written = await Promise.all([day.away, day.home].map(write));
+  if (written.some(({ outcome }) => outcome === 'answered'))
+    terminal.say(`Acknowledged the failover as ${by}, which ended its cooldown.`);
+};

@@ -1,0 +1,105 @@
+import type { Datastore } from '../../functions/contract/config.ts';
+import type { ProbeMemory } from '../../functions/contract/journal.ts';
+import { lastMovedAt } from '../../functions/decision/heartbeat.ts';
+import { type Availability, evaluateAvailability } from '../../functions/health/availability.ts';
+import { type RegionReport, signalsFromProbes } from '../../functions/health/probe-signals.ts';
+import { clientsLine } from '../../functions/paging/lead/lead.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { pause } from '../concurrency.ts';
+import type { NamedDatastore } from '../datastores.ts';
+import type { Session } from '../session.ts';
+import type { Line } from '../text.ts';
+import { readReport, withDeployedProfile } from './read-region.ts';
+
+/** Whether clients can write. If they can, `primary` is the Region that accepts their writes. */
+export type CurrentAvailability = Availability & { readonly primary?: string };
+
+export interface AvailabilityReading {
+  readonly reports: readonly RegionReport[];
+  readonly clients: CurrentAvailability;
+}
+
+/**
+ * A healthy Region will have responded by the time the command needs the result. A failed Region must not delay the
+ * command.
+ */
+const graceMs = 1000;
+
+/**
+ * Starts reading write availability in the background, while a command that replaces a primary does its other work. The
+ * returned function waits at most one second for outstanding responses and never rejects. Route 53 is not read, because
+ * runs need its quota.
+ */
+export const startAvailabilityRead = (
+  session: Session,
+  [name, configured]: NamedDatastore,
+): (() => Promise<AvailabilityReading>) => {
+  const { promise: ended, resolve: end } = Promise.withResolvers<void>();
+  const withTimeout: Session['withTimeout'] = (target, call) =>
+    Promise.race([
+      session.withTimeout(target, call),
+      ended.then(() => ({ outcome: 'unknown', detail: `${target} has not responded yet` }) as const),
+    ]);
+  const reading = Promise.all(
+    Object.keys(configured.replicationGroups).map((region) =>
+      readReport(session, { region, name, datastore: configured, withTimeout }),
+    ),
+  );
+  return async () => {
+    void pause(session, graceMs).then(end, end);
+    const reports = await reading;
+    return {
+      reports,
+      clients: evaluateCurrentAvailability(reports, {
+        datastore: withDeployedProfile(configured, reports),
+        now: Date.now(),
+      }),
+    };
+  };
+};
+
+/**
+ * Evaluates write availability like `gdf status`, but reports `served` only if the last check included a successful
+ * write. `gdf status` counts a write for two checks, and a run may request approval to replace a dead primary within
+ * that time. Pure.
+ */
+export const evaluateCurrentAvailability = (
+  reports: readonly RegionReport[],
+  context: { readonly datastore: Datastore; readonly now: number },
+): CurrentAvailability => {
+  const signals = signalsFromProbes(reports.map(withoutFailedPromotion), context);
+  const found = evaluateAvailability(signals);
+  if (found.state !== 'served') return found;
+  const probes = reports.flatMap(({ probe }) => valueIfAnswered(probe) ?? []);
+  // If `Probe` went down together with its cache, its last check still looks healthy. Such a check is no newer than the
+  // last replicated data.
+  const stoppedAt = Math.max(0, ...probes.filter(({ badSince }) => badSince !== undefined).map(lastMovedAt));
+  return !found.isDoubtful && probes.some((probe) => probe.lookedAt > stoppedAt && sawWrite(probe))
+    ? { ...found, primary: signals.primary }
+    : { state: 'unknown', detail: 'the last checks do not show a successful write' };
+};
+
+/** A promotion in progress masks all other signals. A promotion that has led to a separation request must not. */
+const withoutFailedPromotion = (report: RegionReport): RegionReport => {
+  if (report.incident.outcome !== 'answered') return report;
+  const { intent, ...value } = report.incident.value;
+  const hasFailed = intent && value.approval?.owner === intent.owner && value.approval.asked.action === 'separate';
+  return hasFailed ? { ...report, incident: { outcome: 'answered', value } } : report;
+};
+
+const sawWrite = ({ role, shards, lookedAt, primaryReachedAt }: ProbeMemory): boolean =>
+  role === 'PRIMARY'
+    ? shards.every(({ heartbeatMovedAt }) => heartbeatMovedAt === lookedAt)
+    : primaryReachedAt === lookedAt;
+
+/** Warns an operator who is about to promote `target` while the primary is still accepting writes. Pure. */
+export const writablePrimaryWarning = (
+  { datastore, target }: { readonly datastore: string; readonly target: string },
+  clients: CurrentAvailability,
+): readonly Line[] => {
+  const { primary } = clients;
+  if (primary === undefined) return [];
+  const risk =
+    primary === target ? '' : ` If ${target} takes over, any writes that have not been replicated to it will be lost.`;
+  return [{ text: `${datastore}: ${clientsLine(clients)}${risk}`, style: 'warn', of: clients }];
+};

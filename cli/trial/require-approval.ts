@@ -1,0 +1,52 @@
+import { DeleteParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
+import { parameters } from '../../functions/aws/parameters.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import type { Automation } from '../../functions/contract/policy.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { getEffectiveAutomation } from '../../functions/state/automation-switch.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import { mutateOrExplain } from '../failure.ts';
+import type { Session } from '../session.ts';
+import { terminal } from '../terminal.ts';
+import { timeText } from '../text.ts';
+
+interface ApprovalModeOptions {
+  readonly name: string;
+  readonly region: Region;
+  readonly configured: Automation;
+  readonly by: string;
+  /** How long the switch remains in effect if gdf exits before deleting it. */
+  readonly ms: number;
+}
+
+/**
+ * Runs `work` while a Region's automation is set to require approval. With `auto`, a game day outage would need a
+ * client alarm, but a test datastore has no clients. An existing switch that already restricts automation is left
+ * unchanged.
+ */
+export const withApprovalRequired = async <T>(
+  session: Session,
+  options: ApprovalModeOptions,
+  work: () => Promise<T>,
+): Promise<T> => {
+  const { name, region, configured, by, ms } = options;
+  const port = parameters(session.world(region));
+  const Name = deploymentNames(session.config).switchParameter(name);
+  const read = () => session.withTimeout(region, port.read(region, Name));
+  if (getEffectiveAutomation(configured, { read: await read(), now: new Date() }).automation !== 'auto') return work();
+  const until = new Date(Date.now() + ms).toISOString();
+  const value = JSON.stringify({ automation: 'approve', reason: 'a trial', by, until });
+  const expiryNotice = `The automation switch in ${region} expires at ${timeText(until, Date.now())}.`;
+  await mutateOrExplain(session.place(region), expiryNotice, () => port.write(Name, value));
+  terminal.say(`Automation in ${region} is set to approve for this outage. ${expiryNotice}`);
+  try {
+    return await work();
+  } finally {
+    // Someone may have paused automation in the meantime.
+    if (valueIfAnswered(await read())?.value === value)
+      await callWithTimeout(session, region, () =>
+        session.connect(SSMClient, region).send(new DeleteParameterCommand({ Name })),
+      );
+  }
+};

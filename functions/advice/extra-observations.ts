@@ -1,0 +1,36 @@
+import type { Region } from '../contract/region.ts';
+import type { PassAssessment } from '../health/assess-observation.ts';
+import { isIsolated } from '../health/standby.ts';
+import { describeLocalAuthFailure, findUntestedReason } from '../state/local-region.ts';
+import type { Observation } from '../state/observation.ts';
+
+/** Observations by `Reconcile` that are not part of the evidence. */
+export interface ExtraObservations {
+  /** No other Region responds. Either they are down, or this Region is isolated and another Region may take over. */
+  readonly isAlone: boolean;
+  /** The preferred standby Region is unreachable from this Region. Advice does not need a witness to confirm that. */
+  readonly isPreferredUnreachable: boolean;
+  /** This Region is the primary, and its cache rejects our credentials. */
+  readonly isAuthRejected: boolean;
+  /** The reason why this secondary's cache could not be read, such as rejected credentials. */
+  readonly unread: string | undefined;
+  /** The primary Region, if it is responding but clients are pointed to another Region. */
+  readonly unpublished: Region | undefined;
+}
+
+/** Pure. */
+export const getExtraObservations = (
+  observation: Observation,
+  { evidence, situation }: PassAssessment,
+): ExtraObservations => {
+  const { roles, preferred } = evidence;
+  const isUnreachable = (region: Region | undefined): boolean =>
+    region !== undefined && observation.groups.get(region)?.outcome === 'dark';
+  return {
+    isAlone: isIsolated(observation),
+    isPreferredUnreachable: isUnreachable(preferred),
+    isAuthRejected: roles.here === 'PRIMARY' && describeLocalAuthFailure(observation.touch) !== undefined,
+    unread: roles.here === 'SECONDARY' ? findUntestedReason(observation) : undefined,
+    unpublished: situation.name === 'unpublished' && !isUnreachable(roles.primary) ? roles.primary : undefined,
+  };
+};

@@ -1,0 +1,30 @@
+import type { Region } from '../contract/region.ts';
+import type { Availability } from '../health/availability.ts';
+import type { Facts } from './facts.ts';
+
+/**
+ * Builds the facts for a page that has no current evidence. `separated` is the Region that the run published as a
+ * standalone cluster. Pure.
+ */
+export const factsFromAvailability = (availability: Availability, separated: Region | undefined): Facts => ({
+  availability,
+  primary: undefined,
+  isPrimaryUnresponsive: false,
+  isAuthRejected: false,
+  standby: undefined,
+  others: undefined,
+  blind: undefined,
+  separated,
+  leaving: undefined,
+  successor: undefined,
+  isContested: false,
+  unpublished: undefined,
+  asking: [],
+  activity: undefined,
+  problem: undefined,
+  paused: undefined,
+  caveat: undefined,
+  deployed: undefined,
+  unread: [],
+  stopped: undefined,
+});

@@ -1,0 +1,91 @@
+import type { Evidence } from '../contract/evidence.ts';
+import { type Availability, evaluateAvailability } from '../health/availability.ts';
+import { signalsFromEvidence } from '../health/signals.ts';
+import { describePrimaryMismatch } from '../state/roles.ts';
+import type { ExtraObservations } from './extra-observations.ts';
+import type { Activity, Facts, Standby } from './facts.ts';
+
+interface ReconcileContext {
+  readonly availability: Availability;
+  /** Undefined for a run, which only stores its evidence. */
+  readonly beside: ExtraObservations | undefined;
+}
+
+/**
+ * Builds the facts from one assessment by a run or by `Reconcile`. Without `context`, availability is derived from the
+ * evidence. Pure.
+ */
+export const factsFromEvidence = (evidence: Evidence, context?: ReconcileContext): Facts => {
+  const { here, roles, change, separated, confirmations } = evidence;
+  const { availability, beside } = context ?? {
+    availability: evaluateAvailability(signalsFromEvidence(evidence)),
+    beside: undefined,
+  };
+  const { refusal = confirmations.find((each) => each.refusal)?.refusal } = availability;
+  const hasNoSecondary = change?.status === 'primary-only';
+  return {
+    availability: { ...availability, ...(refusal && { refusal }) },
+    primary: roles.primary,
+    isPrimaryUnresponsive: isPrimaryUnresponsive(evidence),
+    isAuthRejected: beside?.isAuthRejected || confirmations.some(({ code }) => code === 'LoginRefused'),
+    standby: roles.here === 'SECONDARY' ? getStandby(evidence, beside) : undefined,
+    others: hasNoSecondary ? 'none' : beside?.isAlone ? 'silent' : undefined,
+    blind: roles.here === 'unknown' ? here : undefined,
+    separated,
+    leaving: evidence.isLeaving && roles.expected !== here ? here : undefined,
+    successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
+    isContested: roles.disagree.length > 0,
+    // A run's evidence only includes the local parameter, which may simply be lagging.
+    unpublished: beside?.unpublished,
+    activity: hasNoSecondary ? undefined : getActivity(evidence, refusal),
+    // Approval requests, problems and the automation switch are paged separately.
+    asking: [],
+    problem: undefined,
+    paused: undefined,
+    caveat: undefined,
+    deployed: undefined,
+    unread: [],
+    stopped: undefined,
+  };
+};
+
+const isPrimaryUnresponsive = ({ badSince, change, dataArriving, confirmations }: Evidence): boolean => {
+  // The API may still report the old primary while data is already arriving from the new primary.
+  if (change && dataArriving.verdict === 'arriving') return false;
+  return (
+    badSince !== undefined ||
+    dataArriving.verdict === 'stopped' ||
+    confirmations.some(({ verdict, code }) => verdict === 'down' || code === 'DarkHere' || code === 'FailsThere')
+  );
+};
+
+const getStandby = (evidence: Evidence, beside: ExtraObservations | undefined): Standby => {
+  const { here, target, trigger, preferred, preferredUnable, dataArriving } = evidence;
+  const { faultCodes = [] } = target;
+  // Neither the standby's keys nor its heartbeat can be read. A run could promote it, but could never verify that it
+  // accepts writes.
+  const isLockedOut = faultCodes.includes('Unread') && dataArriving.verdict === 'unknown';
+  // An operator who starts a run has already chosen the Region.
+  const isSecondChoice = trigger === 'automatic' && preferred !== here;
+  const isPreferredEligible = preferredUnable === undefined && !beside?.isPreferredUnreachable;
+  return {
+    region: here,
+    isDown: beside?.unread !== undefined || isLockedOut || faultCodes.includes('CacheDown'),
+    after: isSecondChoice && isPreferredEligible ? preferred : undefined,
+  };
+};
+
+const getActivity = (
+  { here, roles, change, dataArriving, readAt }: Evidence,
+  refusal: string | undefined,
+): Activity | undefined => {
+  if (!change) return undefined;
+  const { calledAt, since } = change;
+  if (calledAt !== undefined) return { kind: 'promotion', region: here, calledAt, ageMs: readAt - calledAt };
+  // Test writes go to the endpoint in the parameter. If the parameter is outdated, READONLY says nothing about the
+  // primary.
+  const isDemoted = refusal === 'READONLY' && !describePrimaryMismatch(roles.primary, roles.expected);
+  const isReplaced = roles.disagree.length > 0 || isDemoted;
+  const isTakenOver = roles.here === 'SECONDARY' && isReplaced && dataArriving.verdict === 'arriving';
+  return isTakenOver ? { kind: 'takeover' } : { kind: 'change', ageMs: readAt - since };
+};

@@ -1,0 +1,116 @@
+import { freeMemory } from '../../advice/step-text.ts';
+import type { RestoreExecution } from '../../backup-ports.ts';
+import { type Advice, advice, runbookSection } from '../../contract/advice.ts';
+import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../contract/backups.ts';
+import { getKindTraits } from '../../contract/kinds.ts';
+import type { Region } from '../../contract/region.ts';
+import { withoutRegion } from '../../problems/problem.ts';
+import { formatTime } from '../../shared/time.ts';
+import type { LocalCache } from '../catalog.ts';
+import type { CacheStep } from './next-step.ts';
+
+/** Messages that pages, runs and gdf share. */
+
+const remedies: Readonly<Record<string, string>> = {
+  OOM: freeMemory,
+  MAXCLIENTS: 'Close idle or leaked connections to the cache.',
+  LOADING: 'Wait until the cache has loaded its data.',
+};
+
+const remediesWithoutNodes: typeof remedies = {
+  ...remedies,
+  OOM: 'Free memory in the cache: delete keys or raise its data storage limit.',
+};
+
+export const describeRefusalRemedy = (refusal: string | undefined, cache: Pick<BackedUpCache, 'kind'>): string => {
+  const remedy = (getKindTraits(cache).hasNodes ? remedies : remediesWithoutNodes)[String(refusal)];
+  return `${remedy ?? `Find out why the cache returns ${refusal}.`} A restore will not help, because the cache still has its data.`;
+};
+
+export const runLine = ({ region, startedAt }: RestoreExecution): string =>
+  `A restore has been running in ${region} since ${formatTime(startedAt)}.`;
+
+export const partitionLine = (here: Region, there: Region): string =>
+  `${here} cannot distinguish a network partition from an outage of ${there}. The cache may still be serving clients.`;
+
+export const adoptionLine = (id: string): Advice =>
+  advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;
+
+/** The facts needed to describe a step. */
+export interface StepFacts {
+  readonly cache: Pick<BackedUpCache, 'kind'>;
+  readonly inUse: Cluster;
+  /** The cluster that a restore would create, or the cluster that blocks it. */
+  readonly target: Cluster;
+  readonly refusal: string | undefined;
+  /** The Region in which someone stopped a restore. */
+  readonly stoppedIn: Region | undefined;
+  /** The clients' Region is not responding, so their cluster may still be working. */
+  readonly isUnseen: boolean;
+}
+
+/** Describes the next step in an outage. Pages and the terminal use the same text, and each adds its own commands. */
+export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => {
+  const { cache, inUse, target, refusal, stoppedIn = target.region } = facts;
+  const repair = `Repair the cluster in ${inUse.region}.`;
+  const restore = `restore the cache in ${target.region}`;
+  return {
+    EndRefusal: describeRefusalRemedy(refusal, cache),
+    AwaitRun: 'Wait for the restore. You will be paged when it finishes.',
+    AwaitCluster: `Wait: ElastiCache is recreating the cluster in ${inUse.region}.`,
+    ChooseBackup: afterDeletion(inUse),
+    ReadRefuge: `${repair} ${target.region} could not be read, so it may be unable to take over.`,
+    ResumeRestore: `${outageCondition(facts)}, resume the restore in ${stoppedIn}.`,
+    CompareClusters: `${outageCondition(facts)}, first check what ${target.id} contains.`,
+    ConfigureRestore: `${repair} No restore is configured in ${target.region}.`,
+    ClearRefuge: `${outageCondition(facts)}, ${restore}.`,
+    CorrectFindings: `${outageCondition(facts)}, fix the problems that block a restore in ${target.region}, and then restore the cache.`,
+    Restore: `${outageCondition(facts)}, ${restore}.`,
+  }[step];
+};
+
+/** The condition that begins the sentence for each step that loses writes. */
+export const outageCondition = ({ inUse, isUnseen }: StepFacts): string =>
+  isUnseen
+    ? `If your application is also failing and ${inUse.region} does not recover soon`
+    : 'If the cluster does not recover soon';
+
+export const afterDeletion = ({ id, region }: Cluster): string =>
+  `Find out who deleted ${id} and why. Once the deletion has finished, restore a backup by name in ${region}.`;
+
+/** A new ID in Terraform or CloudFormation replaces the cluster, which looks like a deletion to the orchestrator. */
+export const replacedLine = ({ name, cache }: Omit<LocalCache, 'here'>, { id, region }: Cluster): string => {
+  const setting = getSpareId(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
+  return `If Terraform or CloudFormation has replaced ${id} with a cluster that has a different ID, your application may be working. In that case, set backups.${name}.${setting} to the new ID and deploy to both Regions.`;
+};
+
+/** A queue that has drained its backlog looks like a cache that has lost its keys. */
+export const drainedQueueLines = (name: string): readonly string[] => [
+  'If the cache is a queue that has drained, restoring the older backup will rerun completed jobs.',
+  `If it is normal for this cache to shrink this much, set backups.${name}.flushedOnPurpose.`,
+];
+
+export const blockingClusterLine = (id: string, status: string | undefined): string =>
+  `${id} is ${status}. A restore cannot start while it exists.`;
+
+export const stayLine = ({ from, to }: Record<'from' | 'to', Region>): string =>
+  `If your application cannot reach ${to}, restore the cache in ${from}.`;
+
+/** Explains a `WatchCaches` problem and what to do about it. The problem's name may end with the affected Region. */
+export const explainCacheProblem = (name: string): string =>
+  `${name}: ${problems[withoutRegion(name)] ?? 'see its section in the runbook.'}`;
+
+const problems: Readonly<Record<string, string>> = {
+  StandbyAway:
+    'that Region cannot be reached from the Region that clients use. It may be down, or there may be a network partition. Check the AWS Health Dashboard.',
+  ParameterEdited:
+    'someone edited a parameter. Once it is repaired, restart any applications that read the edited value.',
+  PrimaryOutOfReach:
+    'the cache is rejecting the health checks. Fix the secret that they use, or their user permissions.',
+  RecordNotChanged:
+    'the DNS record could not be changed. If its clients cannot wait, point them to the cluster manually.',
+  Unconfirmed: 'a parameter is missing or points to an unconfirmed cluster. Follow the instructions in the page.',
+  'caches-unwatched':
+    'the health checks in a Region are failing or not running. If that Region has just recovered, wait ten minutes. Otherwise, check the WatchCaches log and schedule.',
+};

@@ -1,0 +1,43 @@
+import type { ClusterView } from '../../backup-ports.ts';
+import { type Cluster, clusterIdsInRegion } from '../../contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../contract/backups.ts';
+import type { CallResult } from '../../ports.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { getSiblingCluster } from '../clusters.ts';
+import type { Condition } from './condition.ts';
+
+/**
+ * Restore targets: the places where a restore would create its cluster. Pages and gdf check them before they recommend
+ * a restore.
+ */
+
+/** A cluster and its description from ElastiCache. */
+export interface DescribedCluster extends Cluster {
+  readonly found: CallResult<ClusterView | undefined>;
+}
+
+/** Lists the clusters in the Region that clients do not use. */
+export const listRecoveryClusters = (cache: BackedUpCache, inUse: Pick<Cluster, 'region'>): readonly Cluster[] => {
+  const region = getRecoveryRegion(cache, inUse.region);
+  return clusterIdsInRegion(cache, region).map((id) => ({ region, id }));
+};
+
+/** Lists the restore targets. A cache with a spare stays in its clients' Region as long as that Region responds. */
+export const listRestoreTargets = (
+  cache: BackedUpCache,
+  inUse: Cluster & { readonly condition: Condition },
+): readonly Cluster[] => {
+  const sibling = inUse.condition === 'unseen' ? undefined : getSiblingCluster(cache, inUse);
+  return sibling ? [sibling] : listRecoveryClusters(cache, inUse);
+};
+
+export const isFree = ({ found }: DescribedCluster): boolean =>
+  found.outcome === 'answered' && found.value === undefined;
+
+const rankTarget = (cluster: DescribedCluster): number =>
+  valueIfAnswered(cluster.found)?.status === 'creating' ? 2 : Number(isFree(cluster));
+
+/** Prefers a restore that has already begun, and then a free ID. `targets` must not be empty. */
+export const chooseRestoreTarget = <Target extends DescribedCluster>(targets: readonly Target[]): Target =>
+  targets.reduce((best, each) => (rankTarget(each) > rankTarget(best) ? each : best));

@@ -1,0 +1,157 @@
+import type { ClusterView } from '../../backup-ports.ts';
+import { advice, print } from '../../contract/advice.ts';
+import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../contract/backups.ts';
+import type { Deployment } from '../../contract/deployment.ts';
+import { maxIdLength } from '../../contract/kinds.ts';
+import type { Region } from '../../contract/region.ts';
+import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
+import { gdfCommand } from '../../paging/pages/gdf-command.ts';
+import { isUsable } from '../catalog.ts';
+import { idIfNeeded, isSameCluster } from '../clusters.ts';
+import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
+import type { Finding } from './findings.ts';
+import { proofAdvice, unprovenLine } from './proof.ts';
+import { upgradeSubject } from './upgrade.ts';
+
+/** A cache's recovery Region is the Region that its clients do not use, so it changes with every cutover. */
+
+/** Returns whichever of the cache's two Regions is not `inUse`. */
+export const getRecoveryRegion = ({ home, replicationGroups }: BackedUpCache, inUse: Region = home): Region =>
+  Object.keys(replicationGroups).find((region) => region !== inUse) ?? home;
+
+interface ClusterSlot {
+  readonly id: string;
+  readonly cluster: Pick<ClusterView, 'kind' | 'backup' | 'status' | 'globalReplicationGroupId'> | undefined;
+}
+
+interface RegionContext {
+  readonly deployment: Deployment;
+  readonly name: string;
+  readonly cache: BackedUpCache;
+  readonly region: Region;
+  /** The cluster that the parameter points to, if any. */
+  readonly inUse: Cluster | undefined;
+  /** The cluster IDs in `region`, and the clusters that currently have them. */
+  readonly clusters: readonly ClusterSlot[];
+  /** The spares that the other Region has reported. Undefined if they were not read. */
+  readonly reported?: readonly Cluster[] | undefined;
+  /** The cache is a backup copy of a datastore, so parameters do not apply. */
+  readonly isCopy?: boolean;
+  readonly isUnproven?: boolean | undefined;
+  readonly now: Date;
+}
+
+/**
+ * The subjects of the findings below. They change with every cutover, so the results of an earlier check cannot be
+ * reused.
+ */
+export const recoveryRegionSubjects: readonly string[] = ['refuge', 'cluster'];
+
+/** Returns the last check's restore blockers that still apply during an outage. */
+export const listPersistentBlockers = (check: RestoreCheck | undefined): readonly RestoreFinding[] =>
+  (check?.findings ?? []).filter(
+    ({ reason, subject }) =>
+      reason === 'RestoreWouldFail' && ![...recoveryRegionSubjects, upgradeSubject].includes(subject),
+  );
+
+/**
+ * Lists the reasons that a Region could not host a restore. The clients' Region needs to be able to host one only if it
+ * has a spare.
+ */
+export const recoveryRegionFindings = (context: RegionContext): readonly Finding[] => {
+  const { cache, region, inUse, clusters, isCopy } = context;
+  const isRecoveryRegion = region === getRecoveryRegion(cache, isCopy ? undefined : inUse?.region);
+  // Without a parameter, clients may be using any cluster in the home Region.
+  if (!isRecoveryRegion && (!inUse || getSpareId(cache, region) === undefined)) return [];
+  const others = clusters.filter(({ id }) => !isSameCluster(inUse, { region, id }));
+  const isFree = others.some(
+    ({ cluster }) => !cluster || (cluster.status === 'creating' && cluster.backup !== undefined),
+  );
+  const blocking = others.slice(0, isFree ? 0 : 1).map(
+    (slot): Finding => ({
+      reason: 'RestoreWouldFail',
+      subject: 'cluster',
+      detail: `${slot.id} exists in ${region}. No other backup can be restored there until it is removed`,
+      todo: describeCleanup(context, slot),
+    }),
+  );
+  return [
+    ...(cache.restore[region] ? checkSpareReported(context) : [unconfiguredFinding(context)]),
+    ...blocking,
+    ...others.flatMap((each) => checkIdLength(region, each)),
+  ];
+};
+
+/** The next restore inherits the ID of a deleted standalone node. */
+const checkIdLength = (region: Region, { id, cluster }: ClusterSlot): readonly Finding[] => {
+  if (cluster || id.length <= maxIdLength) return [];
+  const detail = `A restore cannot create ${id}, because a replication group ID is limited to ${maxIdLength} characters`;
+  const todo = `Choose a shorter ID in replicationGroups.${region} and deploy.`;
+  return [{ reason: 'RestoreWouldFail', subject: 'cluster', detail, todo }];
+};
+
+/** Explains how to unblock a test that an unused cluster prevents from running. A free spare does not help. */
+export const describeTestBlocker = (context: RegionContext): string | undefined => {
+  const { region, inUse, clusters } = context;
+  const unused = inUse && clusters.find(({ id, cluster }) => cluster && !isSameCluster(inUse, { region, id }));
+  return (
+    unused &&
+    `A test cannot run while ${unused.id} exists and the parameter does not point to it. ${describeCleanup(context, unused)}`
+  );
+};
+
+const unconfiguredFinding = ({ name, cache, region, inUse, clusters }: RegionContext): Finding => ({
+  reason: 'RestoreWouldFail',
+  subject: 'refuge',
+  detail: `Clients use ${inUse?.region}, and no restore is configured in ${region}. If ${inUse?.region} is lost, no Region can restore the cache`,
+  todo: `${clusters.some(({ cluster }) => cluster) ? 'Fail back to the home Region, or' : 'To fix this,'} ${settingsToAdd(name, cache)}`,
+});
+
+const checkSpareReported = ({ cache, region, reported }: RegionContext): readonly Finding[] => {
+  const [id, otherRegion] = [getSpareId(cache, region), getRecoveryRegion(cache, region)];
+  if (id === undefined || !reported || reported.some((each) => isSameCluster(each, { region, id }))) return [];
+  const detail = `${otherRegion} has not confirmed that it recognises the spare ${id}, so restores will not use it`;
+  const todo = `Deploy this release and the same configuration to ${otherRegion}. Then wait a minute.`;
+  return [{ reason: 'RestoreWouldFail', subject: 'refuge', detail, todo }];
+};
+
+const describeCleanup = (
+  { deployment, name, cache, region, isCopy, isUnproven, now }: RegionContext,
+  { id, cluster }: ClusterSlot,
+): string => {
+  if (cluster?.status === 'deleting') return 'Wait until ElastiCache has deleted it.';
+  const isSpare = id === getSpareId(cache, region);
+  const anotherId = `Choose a different ID in ${isSpare ? `restore.${region}.spare` : `replicationGroups.${region}`} and deploy.`;
+  if (cluster?.globalReplicationGroupId !== undefined) return `It is a member of a Global Datastore. ${anotherId}`;
+  if (cluster?.backup === undefined && (isSpare || region !== cache.home))
+    return `It was not created by a restore. ${anotherId}`;
+  const clusterId = idIfNeeded(cache, { region, id });
+  const compare = advice`To check first what each cluster contains, run: ${gdfCommand('restore', name, { region, existing: true, clusterId, dryRun: true })}`;
+  if (isUnproven && cluster?.backup === undefined)
+    return print(deployment, advice`Keep it for now, because ${unprovenLine(name)}. ${proofAdvice(name)}. ${compare}`);
+  // A cluster that clients have left may contain writes that are not in any backup.
+  const buildDeletion = isCopy || !isUsable(cluster?.status) ? buildDeleteCommand : buildDeleteWithSnapshot;
+  const deletion = advice`When no restore is using it and nobody needs its keys, delete it (${buildDeletion({ region, id, kind: cluster?.kind }, now)}).`;
+  return print(deployment, isCopy ? deletion : advice`${deletion} ${compare}`);
+};
+
+const examples = {
+  subnetGroup: "'NAME'",
+  subnets: "['subnet-ID', 'subnet-ID']",
+  securityGroups: "['sg-ID']",
+  parameterGroup: "'NAME'",
+  userGroups: "['ID']",
+  kmsKey: "'ARN'",
+  warmUp: "'ARN'",
+};
+
+/**
+ * Describes the settings needed for a restore in the home Region: the Region-specific settings that the other Region
+ * has.
+ */
+export const settingsToAdd = (name: string, cache: BackedUpCache): string => {
+  const other = { ...cache.restore[getRecoveryRegion(cache)] };
+  const settings = Object.entries(examples).flatMap(([key, value]) => (key in other ? [`${key}: ${value}`] : []));
+  return `add this to backups.${name}.restore with the values for ${cache.home}, and deploy: '${cache.home}': { ${settings.join(', ')} }`;
+};

@@ -1,0 +1,32 @@
+import type { Clusters } from '../../backup-ports.ts';
+import { ClusterRefused } from '../../contract/errors.ts';
+import { withFullStop } from '../../shared/sentence.ts';
+import { type CreateAttempt, mayBeDueToOptionalSettings } from '../restore/fallback-requests.ts';
+
+/**
+ * Sends the create requests in order until ElastiCache accepts one. Resolves to a message for the operator if the
+ * cluster lacks a setting. Rejects with `ClusterRefused` if no request is accepted.
+ */
+export const createClusterWithFallback = async (
+  clusters: Pick<Clusters, 'create'>,
+  { attempts, authToken }: { readonly attempts: readonly CreateAttempt[]; readonly authToken: string | undefined },
+): Promise<string | undefined> => {
+  const rejections: ClusterRefused[] = [];
+  for (const { order, without } of attempts) {
+    try {
+      await clusters.create(order, authToken);
+      if (without.length === 0) return undefined;
+      return `${order.replicationGroupId} is being created without ${without.join(' and ')}. Add what is missing manually once the cluster is available. ElastiCache returned ${formatRejections(rejections)}`;
+    } catch (error) {
+      if (!(error instanceof ClusterRefused) || !mayBeDueToOptionalSettings(error.message)) throw error;
+      rejections.push(error);
+    }
+  }
+  // The page reads the first error code, and the simplest request shows most clearly what the blocker is.
+  const last = rejections.at(-1);
+  if (rejections.every(({ message }) => message === last?.message)) throw last;
+  throw new ClusterRefused(formatRejections(rejections.toReversed()), { cause: last });
+};
+
+const formatRejections = (rejections: readonly Error[]): string =>
+  [...new Set(rejections.map(({ message }) => withFullStop(message)))].join(' For another request, it returned ');

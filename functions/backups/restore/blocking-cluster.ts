@@ -1,0 +1,101 @@
+import type { ClusterView } from '../../backup-ports.ts';
+import { advice, awsText, gdf, print } from '../../contract/advice.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
+import { unprovenLine } from '../checks/proof.ts';
+import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
+import { describeOrigin } from './empty.ts';
+import { describeFailedCluster } from './evaluate-restored.ts';
+import { isServing, type RestoreFacts, type TestFacts } from './restore-facts.ts';
+
+/**
+ * A cluster cannot be renamed, so an existing cluster with the same ID blocks a restore. Only an operator deletes
+ * clusters.
+ */
+
+export interface ClusterBlocker {
+  readonly obstacle: string;
+  /** The blocker is the active cluster. Only a rollback page may suggest deleting it. */
+  readonly isInPlace?: true;
+}
+
+/**
+ * Returns the reason that a cluster blocks the restore of a backup, or undefined if the run can continue with that
+ * cluster.
+ */
+export const findClusterBlocker = (
+  cluster: ClusterView,
+  backup: string,
+  facts: RestoreFacts,
+): ClusterBlocker | undefined => {
+  const { status, kind, backup: origin } = cluster;
+  const { replicationGroupId: id, region, isUsed, isPublished, memberOf } = facts;
+  if (status === 'deleting') return { obstacle: `${id} is being deleted. Wait until it is gone` };
+  if (origin === backup && status === 'creating') return undefined;
+  if (memberOf !== undefined)
+    return {
+      obstacle: `${id} is a member of the Global Datastore ${memberOf}. A restore needs an unused ID`,
+    };
+  if (status.endsWith('failed'))
+    return { obstacle: describeFailedCluster({ region, replicationGroupId: id, kind }, status) };
+  // All empty clusters have the same origin, so only the journal can distinguish this run's cluster from one with old
+  // keys.
+  const isUntouched = backup === emptyOrigin ? isUsed === false : !isUsed;
+  if (origin === backup && isUntouched && !isServing(facts)) return undefined;
+  if (status === 'creating')
+    return {
+      obstacle: `${id} is being created ${describeOrigin(origin)}, possibly by a colleague. Wait for it to finish, and then check whether you still need ${backup === emptyOrigin ? 'an empty one' : backup}`,
+    };
+  if (facts.run?.region === region) return { obstacle: `another restore is working on ${id}. Wait for it to finish` };
+  if (!isPublished) return { obstacle: describeUnusedCluster(cluster, backup, facts) };
+  const same = origin === backup && backup !== emptyOrigin ? ', which was restored from this backup' : '';
+  const obstacle = `clients already use ${id} in ${region}${same}`;
+  return facts.isUnproven
+    ? { obstacle: `${obstacle}. For now, ${keepUnprovenAdvice(facts)}` }
+    : { obstacle, isInPlace: true };
+};
+
+const keepUnprovenAdvice = ({ request: { cache } }: RestoreFacts): string =>
+  `keep it and restore in the other Region, because ${unprovenLine(cache)}`;
+
+/** Describes a cluster that the parameter does not point to. */
+const describeUnusedCluster = ({ backup: origin, kind }: ClusterView, backup: string, facts: RestoreFacts): string => {
+  const { replicationGroupId: id, region, isUsed, copyOf, misleading, mayHaveClients, now } = facts;
+  const description =
+    origin === backup && isUsed
+      ? `${id} exists in ${region}, and clients have changed its data since it was restored`
+      : `${id} exists in ${region} and ${origin === undefined ? 'was not created by a restore' : `was restored ${describeOrigin(origin)}`}`;
+  // A wrong parameter may point to either cluster in its Region.
+  if (mayHaveClients || misleading?.parameter.primaryRegion === region)
+    return print(
+      facts.deployment,
+      advice`${description}. Some clients may be using it, so check ${gdf('status')} first`,
+    );
+  const deletion = awsText(
+    isUsed || origin === undefined
+      ? buildDeleteWithSnapshot({ region, id, kind }, now)
+      : buildDeleteCommand({ region, id, kind }),
+  );
+  const move = facts.candidates
+    ? `--existing --cluster-id ${id} ("existing": true, "clusterId": "${id}")`
+    : '--existing ("existing": true)';
+  const otherwise =
+    facts.isUnproven && origin === undefined ? keepUnprovenAdvice(facts) : `delete it first: ${deletion}`;
+  return copyOf === undefined
+    ? `${description}. If it has the right data, move clients to it with ${move}. Otherwise, ${otherwise}`
+    : `${description}. If you do not need its data, delete it first: ${deletion}`;
+};
+
+/**
+ * A test must never compete with a real restore, because both use the same node quota and the same subnet addresses.
+ */
+export const findTestBlocker = (test: TestFacts, facts: RestoreFacts): string | undefined => {
+  const { cluster, replicationGroupId, isPublished: isNamed, region } = facts;
+  const { candidates = [{ id: replicationGroupId, cluster, isNamed }] } = facts;
+  const unused = candidates.find((each) => each.cluster && !each.isNamed);
+  if (unused) return `${unused.id} exists in ${region}. A test cannot run while an unused cluster exists`;
+  if (test.isOutage) return 'clients may be unable to write. A test cannot run while a real restore may be needed';
+  if (!test.cluster) return undefined;
+  return test.cluster.testedBy === undefined
+    ? `${test.id} exists in ${region} but was not created by a restore test. Find its owner, because a test needs that name`
+    : `${test.id} belongs to another test and is ${test.cluster.status}. It will be deleted after that test. Wait until it is gone`;
+};

@@ -1,0 +1,63 @@
+import type { Tags } from '../../contract/manifest.ts';
+import type { CreateClusterRequest } from '../../contract/restore.ts';
+import { canonicalJson } from '../../state/published-parameter.ts';
+import { compareEngines, engineText } from './engine.ts';
+
+/** One way to create a cluster. `without` lists the settings that it omits, as sentence fragments. */
+export interface CreateAttempt {
+  readonly order: CreateClusterRequest;
+  readonly without: readonly string[];
+}
+
+/**
+ * Lists the create requests to try, starting with the complete one, because neither tags nor log delivery may cause a
+ * restore to fail. An organisation may require tags that the old cluster lacked, so the deployment's tags are tried
+ * before no tags.
+ *
+ * A test gets only the deployment's tags, which proves that a real restore's fallback works. With the cache's tags and
+ * logs, it would appear in production dashboards, and a tag-based protection policy could prevent its deletion. Pure.
+ */
+export const listCreateAttempts = (
+  order: CreateClusterRequest,
+  deploymentTags: Tags = {},
+): readonly CreateAttempt[] => {
+  const { kept = {}, testedBy } = order;
+  const { tags: wanted = {}, logs = [] } = testedBy === undefined ? kept : { tags: deploymentTags };
+  const choices = [wanted, deploymentTags, {}].filter(
+    (tags, index, all) => all.findIndex((other) => canonicalJson(other) === canonicalJson(tags)) === index,
+  );
+  return choices.flatMap((tags) =>
+    (logs.length > 0 ? [logs, []] : [logs]).map((delivered) => ({
+      order: { ...order, kept: { ...kept, tags, logs: delivered } },
+      without: [
+        ...(tags !== wanted && Object.keys(wanted).length > 0 ? ['its tags'] : []),
+        ...(delivered === logs ? [] : ['its log delivery']),
+      ],
+    })),
+  );
+};
+
+/**
+ * An engine upgrade must not cause a restore to fail either. The Region may not offer the new engine, or the parameter
+ * group may not match it. `ofBackup` is the same request with the backup's engine. Pure.
+ */
+export const attemptsWithoutUpgrade = (
+  { order, ofBackup }: Readonly<Record<'order' | 'ofBackup', CreateClusterRequest>>,
+  deploymentTags: Tags | undefined,
+): readonly CreateAttempt[] =>
+  compareEngines(order, ofBackup) === 0
+    ? []
+    : listCreateAttempts(ofBackup, deploymentTags).map((each) => ({
+        ...each,
+        without: [`the upgrade to ${engineText(order)}`, ...each.without],
+      }));
+
+/**
+ * Whether a rejection may be due to the engine, tags or log delivery. These share their error codes with other
+ * mistakes, so only the codes that are clearly about something else can be ruled out. Capacity may return between two
+ * calls, and the cluster must not lose its tags because of that.
+ */
+export const mayBeDueToOptionalSettings = (refusal: string): boolean =>
+  !/^(Insufficient|(Cluster|Node)\w*Quota|(Cache\w+|User)GroupNotFound|Invalid(UserGroup|VPCNetwork)State)/.test(
+    refusal,
+  );

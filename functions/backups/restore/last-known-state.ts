@@ -1,0 +1,23 @@
+import type { CurrentCluster, RestoreCheck } from '../../contract/restore-checks.ts';
+import type { FoundBackup } from '../choose-backup.ts';
+
+/** Returns the cache's state at the last check, unless a backup is more recent. Pure. */
+export const getStateSinceBackup = (
+  dataFrom: string | undefined,
+  check: RestoreCheck | undefined,
+): CurrentCluster | undefined =>
+  check?.present && (dataFrom === undefined || Date.parse(check.present.seenAt) > Date.parse(dataFrom))
+    ? check.present
+    : undefined;
+
+/**
+ * Returns the cache's last known state. It cannot be described if its Region is lost or it was deleted, in which case
+ * the last check is used instead, or the latest backup for the engine. Pure.
+ */
+export const getLastKnownState = (
+  read: CurrentCluster,
+  { check, found }: { readonly check: RestoreCheck | undefined; readonly found: readonly FoundBackup[] },
+): CurrentCluster => {
+  const [latest] = found.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
+  return { ...(latest && { runs: latest }), ...getStateSinceBackup(latest?.dataFrom, check), ...read };
+};

@@ -1,0 +1,85 @@
+import type { ClusterView, ObjectView, SnapshotView } from '../../backup-ports.ts';
+import type { Backup } from '../../contract/backup-run.ts';
+import { BackupFailed } from '../../contract/errors.ts';
+import type { ClusterSettings, Manifest, Tags } from '../../contract/manifest.ts';
+import type { Region } from '../../contract/region.ts';
+import type { FoundBackup } from '../choose-backup.ts';
+import { findExportFlaw } from './exported-files.ts';
+
+interface ExportResult {
+  readonly region: Region;
+  readonly source: NonNullable<Backup['source']>;
+  readonly snapshot: SnapshotView;
+  readonly bucket: string;
+  /** In shard order. */
+  readonly files: readonly ObjectView[];
+  readonly group: ClusterView | undefined;
+  /** Undefined if the tags could not be read. */
+  readonly tags?: Tags | undefined;
+  readonly earlier?: readonly FoundBackup[];
+}
+
+/**
+ * Builds a backup's manifest, and returns when its last shard's snapshot was taken. Throws if a shard's file is
+ * missing.
+ */
+export const buildManifest = (
+  { cache, name, openedAt }: Backup,
+  exported: ExportResult,
+): { readonly manifest: Manifest; readonly takenAt: string } => {
+  const { region, source, snapshot, bucket, files, group } = exported;
+  // More files may have arrived since `ExportSnapshot` checked them.
+  const flaw = snapshot.hidesShards && findExportFlaw(files);
+  if (flaw) throw new BackupFailed(`ElastiCache exported ${name} ${flaw}`);
+  const parts: SnapshotView['shards'] = snapshot.hidesShards ? files.map(() => ({})) : snapshot.shards;
+  const shards = parts.map(({ slots }, shard) => {
+    const { [shard]: file } = files;
+    if (!file) throw new BackupFailed(`file ${shard + 1} of ${name} is not in ${bucket}`);
+    return { key: file.key, bytes: file.bytes, etag: file.etag, ...(slots !== undefined && { slots }) };
+  });
+  // Use the earliest time across all shards, because later writes may be missing from one of them.
+  const [dataFrom = openedAt, ...later] = snapshot.shards.flatMap((shard) => shard.dataFrom ?? []).sort();
+  const { contents, cluster, port, replicas } = source;
+  const { engine, engineVersion, nodeType, storedBytes } = snapshot;
+  const manifest: Manifest = {
+    version: nodeType === undefined ? 2 : 1,
+    cache,
+    backup: name,
+    region,
+    dataFrom,
+    engine,
+    engineVersion,
+    ...(nodeType !== undefined && { nodeType }),
+    ...(storedBytes !== undefined && { storedBytes }),
+    cluster,
+    port,
+    replicas,
+    shards,
+    ...contents,
+    settings: { ...group?.settings, ...snapshot.settings, ...getInheritedSettings(exported) },
+    ...(group?.replicas?.some((node) => node === snapshot.node) && { fromReplica: true }),
+  };
+  return { manifest, takenAt: later.at(-1) ?? dataFrom };
+};
+
+/**
+ * Returns the settings that may have to come from an earlier backup. A busy cluster does not report its tags, so the
+ * last known tags are used. The same applies to the usage limits, which cap the bill. Tags that begin with `aws:`, such
+ * as CloudFormation's, are dropped because they cannot be set.
+ */
+const getInheritedSettings = ({ region, tags: read, group, earlier = [] }: ExportResult): ClusterSettings => {
+  const before = earlier.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
+  const tags = read
+    ? Object.fromEntries(Object.entries(read).filter(([key]) => !/^aws:/i.test(key)))
+    : before.map(({ settings }) => settings?.tags).find((known) => known !== undefined);
+  const { region: origin, settings: last = {} } = before[0] ?? {};
+  const logsElsewhere = origin === region ? last.logsElsewhere : last.logs;
+  return {
+    ...(tags ? { tags } : { areTagsUnknown: true }),
+    ...(logsElsewhere && { logsElsewhere }),
+    ...(!group && last.limits && { limits: last.limits }),
+  };
+};
+
+/** Returns the manifest of a backup that an operator has accepted. */
+export const asAccepted = ({ doubt: _, ...manifest }: Manifest): Manifest => ({ ...manifest, accepted: true });

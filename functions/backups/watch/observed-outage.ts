@@ -1,0 +1,44 @@
+import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
+import type { Cluster } from '../../contract/backup-clusters.ts';
+import type { Manifest } from '../../contract/manifest.ts';
+import type { RestoreFinding } from '../../contract/restore-checks.ts';
+import type { CallResult } from '../../ports.ts';
+import type { CacheOutage } from '../advice/next-step.ts';
+import type { LocalCache } from '../catalog.ts';
+import type { CountedCluster } from '../restore/compare-clusters.ts';
+import type { CacheAvailability } from './observation.ts';
+
+/** The facts that a page has about the options for recovering from an outage. */
+export interface RecoveryOptions {
+  readonly used?: CacheOutage['used'];
+  /**
+   * The restore target: the cluster that a restore would create. Defaults to the first cluster in the Region that
+   * clients do not use.
+   */
+  readonly refuge?: Cluster;
+  /** The existing cluster with that ID, if any. */
+  readonly unused?: ClusterView | undefined;
+  /** That cluster's key count, if it is available. */
+  readonly held?: CountedCluster | undefined;
+  /** That cluster's Region is not responding. */
+  readonly isTargetUnreachable?: boolean;
+  /** `refuge` is in the clients' Region, and the other Region also has a free ID. */
+  readonly hasFreeIdInOtherRegion?: boolean;
+  /** The last good backup in the Region that sends the page. */
+  readonly backup?: CallResult<Manifest | undefined> | undefined;
+  /** The restore blockers that the last check found. */
+  readonly obstacles?: readonly RestoreFinding[] | undefined;
+  /** The running restore or, if there is none, one that was just stopped. */
+  readonly run?: RestoreExecution | undefined;
+  readonly stopped?: RestoreExecution | undefined;
+}
+
+export interface ObservedCacheOutage extends LocalCache, RecoveryOptions {
+  /** The cluster that clients are pointed to. */
+  readonly inUse: Cluster;
+  readonly availability: CacheAvailability;
+  /** Some clients may be following an unconfirmed parameter. */
+  readonly hasUnconfirmed?: boolean;
+  readonly outage: string | undefined;
+  readonly now: Date;
+}

@@ -1,0 +1,129 @@
+import { advice, gdf, print } from '../contract/advice.ts';
+import type { Datastore } from '../contract/config.ts';
+import type { Deployment } from '../contract/deployment.ts';
+import type { FailoverBlocker, Incident } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
+import { isPausing } from '../paging/lead/game-day.ts';
+import { hasEnded } from '../paging/outage-log.ts';
+import type { CallResult, GroupView } from '../ports.ts';
+import { isBlocking } from '../problems/problem.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { formatDateTime } from '../shared/time.ts';
+import { describeSwitch, type EffectiveAutomation, mayAct } from '../state/automation-switch.ts';
+import { isApprovalObsolete } from '../state/claim.ts';
+import type { ClientAlarm, PublishedResult } from '../state/observation.ts';
+import { onlyPrimary } from '../state/roles.ts';
+
+/** The facts that a game day needs about a member Region. Every member has to follow both moves. */
+export interface MemberFacts {
+  readonly region: Region;
+  readonly group: CallResult<GroupView>;
+  readonly published: PublishedResult;
+  readonly inForce: EffectiveAutomation;
+  /** The blockers for the next failover, as last found by the Region's `Reconcile`. */
+  readonly obstacles: CallResult<readonly FailoverBlocker[]>;
+}
+
+export interface GameDayFacts {
+  readonly home: Region;
+  readonly members: readonly MemberFacts[];
+  readonly incident: Incident;
+  readonly now: number;
+  readonly clientAlarms: readonly ClientAlarm[];
+  /** The reason that DNS clients could not follow the move away from the home Region. */
+  readonly dnsObstacle?: string | undefined;
+}
+
+/**
+ * Returns the reason that a game day must not start now: one of its moves would fail, or its soak would end
+ * immediately.
+ */
+export const findGameDayBlocker = ({
+  home,
+  members,
+  incident,
+  now,
+  clientAlarms,
+  dnsObstacle: dnsBlocker,
+}: GameDayFacts): string | undefined => {
+  const [unsettled] = members.flatMap((member) => describeUnsettledMember(member, home) ?? []);
+  if (unsettled) return unsettled;
+  const busy = findJournalBlocker(incident, now);
+  if (busy !== undefined) return busy;
+  const raised = clientAlarms.map(({ alarm }) => valueIfAnswered(alarm)).find((alarm) => alarm?.state === 'ALARM');
+  if (raised) return `${raised.name} is in ALARM`;
+  return members.flatMap((member) => describeUnreadyMember(member, home) ?? [])[0] ?? dnsBlocker;
+};
+
+/** Returns any reason in the journal not to start a game day. */
+export const findJournalBlocker = (incident: Incident, now: number): string | undefined => {
+  const { claim, outage, gameDayPause } = incident;
+  if (isPausing(gameDayPause, now)) return 'another game day is pausing its writes';
+  if (claim && !isApprovalObsolete(incident)) return `another run is in progress: ${claim.owner}`;
+  return outage && outage.servedSince === undefined
+    ? `an outage has been in progress since ${formatDateTime(outage.since)}`
+    : undefined;
+};
+
+/** The additional facts that a game day with an outage needs. */
+export interface SimulatedOutageFacts extends Pick<GameDayFacts, 'home' | 'incident' | 'now'> {
+  readonly deployment: Deployment;
+  readonly away: Region;
+  readonly datastore: Datastore;
+  /** The automation mode in effect in `away`. */
+  readonly automation: EffectiveAutomation['automation'];
+  readonly hasPassedGameDay: boolean;
+  /** The deployment that `Reconcile` reports in each of the two Regions. */
+  readonly deployments: readonly CallResult<string | undefined>[];
+  /** The time of the last failover, unless an operator has acknowledged it. */
+  readonly promotedAt: number | undefined;
+}
+
+/**
+ * Returns the reason that writes must not be paused for an outage now: no failover would end the pause, or pausing has
+ * not been tested.
+ */
+export const findOutageBlocker = (facts: SimulatedOutageFacts): string | undefined => {
+  const { home, away, datastore, automation, deployments, incident, promotedAt, now } = facts;
+  const { gameDays, network, clientAlarms, policy } = datastore;
+  if (gameDays?.outageLimit === undefined) return 'an outage needs gameDays.outageLimit in the configuration';
+  if (!facts.hasPassedGameDay)
+    return 'an outage requires a regular game day first, and none has passed in the last 90 days';
+  const [local, remote] = deployments.map(valueIfAnswered);
+  if (local === undefined || local !== remote)
+    return `could not confirm that ${home} runs the same version and configuration as ${away}: deploy both Regions`;
+  // The primary Region's API keeps responding during a game day, so it cannot confirm the outage.
+  if (automation === 'auto' && !(network[away]?.reachesOthers && clientAlarms.length > 0))
+    return `with automation set to auto, confirming an outage requires reachesOthers in ${away} and a client alarm`;
+  const cooldownEnd = (promotedAt ?? Number.NEGATIVE_INFINITY) + policy.cooldown * 1000;
+  if (now < cooldownEnd)
+    return print(
+      facts.deployment,
+      advice`the last failover's cooldown lasts until ${formatDateTime(cooldownEnd)}: wait, or run ${gdf('acknowledge')}`,
+    );
+  // The game day's pages would count as a relapse of the last outage.
+  if (incident.outage && !hasEnded(incident.outage, now)) return 'the last outage ended less than ten minutes ago';
+  return undefined;
+};
+
+const describeUnsettledMember = ({ region, group }: MemberFacts, home: Region): string | undefined => {
+  if (group.outcome !== 'answered') return `${region} is not responding: ${group.detail}`;
+  const primary = onlyPrimary(group.value);
+  if (primary !== home) return `the primary is ${primary ?? 'unclear'}, but its home Region is ${home}`;
+  return group.value.status === 'available'
+    ? undefined
+    : `the datastore is ${group.value.status}: wait until it is available`;
+};
+
+const describeUnreadyMember = (
+  { region, published, inForce, obstacles }: MemberFacts,
+  home: Region,
+): string | undefined => {
+  if (!mayAct(inForce.automation)) return `the automation switch in ${region} is ${describeSwitch(inForce)}`;
+  if (published.outcome !== 'answered') return `the parameter in ${region} cannot be read: ${published.detail}`;
+  if (published.value?.primaryRegion !== home) return `the parameter in ${region} does not point to ${home}`;
+  if (obstacles.outcome !== 'answered') return `Reconcile in ${region} is not responding: ${obstacles.detail}`;
+  const blocker = obstacles.value.find(isBlocking);
+  // To avoid waiting for `Reconcile`, an operator can start a failover dry run, which rechecks immediately.
+  return blocker && `${blocker.reason}: ${blocker.detail}. Reconcile in ${region} will check again within five minutes`;
+};

@@ -1,0 +1,314 @@
+import type { Datastore } from '../contract/config.ts';
+import type { Evidence } from '../contract/evidence.ts';
+import { type Incident, type Intent, isPromotion, type ProbeMemory } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
+import { lastMovedAt, missedInvocationMs, probeIntervalMs } from '../decision/heartbeat.ts';
+import { hasUnwritableShard, wasPathOpen, wasWriteRejected } from '../decision/probe-history.ts';
+import { awaitsRoles, isAhead, latestIntent, withActualRoles } from '../decision/promoted.ts';
+import { discountLocalWrites, quietWindowMs } from '../decision/replication.ts';
+import type { CallResult, GroupView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs } from '../shared/epoch.ts';
+import { describeRefusal, isAuthError } from '../shared/redis-errors.ts';
+import { formatDuration, minuteMs } from '../shared/time.ts';
+import type { PublishedResult } from '../state/observation.ts';
+import { withHighestEpoch } from '../state/published-parameter.ts';
+import { getReportedPrimary, onlyPrimary } from '../state/roles.ts';
+import type { AvailabilitySignals } from './availability.ts';
+import { toDataSignal } from './signals.ts';
+
+/** Everything that can be read from a Region without access to its cache. Each part can fail independently. */
+export interface RegionReport {
+  readonly region: Region;
+  readonly group: CallResult<GroupView>;
+  readonly published: PublishedResult;
+  readonly probe: CallResult<ProbeMemory | undefined>;
+  readonly incident: CallResult<Incident>;
+}
+
+type RegionView = Pick<RegionReport, 'region' | 'group' | 'incident'>;
+
+interface Context {
+  readonly datastore: Datastore;
+  readonly now: number;
+}
+
+/** The last check by one Region's `Probe`, if it was recent. */
+interface RecentProbe {
+  readonly report: RegionReport;
+  readonly probe: ProbeMemory;
+}
+
+type WithPrimary = Context & { readonly primary: Region };
+
+/** Derives the signals from each Region's last `Probe` check. Used by `gdf status`, which cannot reach the caches. */
+export const signalsFromProbes = (read: readonly RegionReport[], context: Context): AvailabilitySignals => {
+  const reports = withCorrectedViews(read, context.now);
+  const { primaryRegion: primary, separated } =
+    withHighestEpoch(reports.map(({ published }) => valueIfAnswered(published))) ?? {};
+  if (primary === undefined) {
+    const isRead = reports.every(({ published }) => published.outcome === 'answered');
+    const unclear = isRead ? 'nothing has been published yet' : 'no published endpoint can be read';
+    return { here: 'this computer', primary: 'the primary', unclear };
+  }
+  const primaryContext = { ...context, primary };
+  const isUnreachable = reports.find(({ region }) => region === primary)?.group.outcome === 'dark';
+  // The caller counts as an observer outside the Region that performed the check.
+  const api = isUnreachable ? 'dark' : 'answers';
+  const change = reports.flatMap((report) => takeoverSignals(report) ?? [])[0];
+  if (change) return { ...change, primary, api };
+  const checks = reports.flatMap((report) => recentCheck(report, context) ?? []);
+  const own = checks.find(({ report }) => report.region === primary);
+  const seen =
+    failedWriteSignals(checks, primaryContext) ??
+    (separated ? own && separatedSignals(own, primaryContext) : bestMemberSignals(checks, primaryContext));
+  const signals: AvailabilitySignals = {
+    ...(seen ?? { here: primary, unclear: describeMissingCheck(reports) }),
+    primary,
+    api,
+  };
+  const proof =
+    signals.write?.outcome === 'passed' ? signals.write : signals.data?.verdict === 'arriving' && signals.data;
+  // A Region that served clients a few seconds ago may have failed since.
+  return isUnreachable && proof
+    ? {
+        here: signals.here,
+        primary,
+        unclear: `${primary} is unreachable from here, although the last check reported: ${proof.detail}`,
+      }
+    : signals;
+};
+
+/**
+ * Corrects the roles in the reports if a Region's journal shows that the ElastiCache views are merely lagging behind
+ * its call.
+ */
+export const withCorrectedViews = <Report extends RegionView>(
+  reports: readonly Report[],
+  now: number,
+): readonly Report[] => {
+  const [ahead] = reports.flatMap(({ group, incident }) => {
+    const stored = valueIfAnswered(incident);
+    const promotionContext = { intent: stored && latestIntent(stored), acceptsWrites: false, now };
+    return isAhead(valueIfAnswered(group), promotionContext) ? promotionContext : [];
+  });
+  if (ahead) return reports.map((report) => ({ ...report, group: withActualRoles(report.group, ahead) }));
+  const intent = findLatestIntent(reports);
+  const shown = reports.find(
+    ({ region, group }) => region === intent?.to && getReportedPrimary(group) === region,
+  )?.group;
+  if (intent?.kind !== 'switchover' || !shown || !wasJustReported(intent, now)) return reports;
+  const lags = ({ group }: RegionView) =>
+    valueIfAnswered(group)?.status === 'modifying' && getReportedPrimary(group) === intent.from;
+  return reports.map((report) => (lags(report) ? { ...report, group: shown } : report));
+};
+
+/** Returns the intent with the highest epoch in the journals that were read. */
+export const findLatestIntent = (reports: readonly RegionView[]): Intent | undefined =>
+  reports
+    .flatMap(({ incident }) => valueIfAnswered(incident)?.intent ?? [])
+    .toSorted((a, b) => compareEpochs(b.epoch, a.epoch))[0];
+
+/**
+ * Other Regions report the new roles a few seconds after the new primary's Region. After a minute, the difference is no
+ * longer just lag.
+ */
+const wasJustReported = (intent: Intent, now: number): boolean => {
+  const shownAt = intent.rolesShownAt ?? intent.verifiedAt ?? intent.publishedAt;
+  return awaitsRoles(intent) || (shownAt ? now - Date.parse(shownAt) <= minuteMs : intent.refusedAt === undefined);
+};
+
+/** Returns the promotion call of a run that is in progress in this journal's Region and has not published yet. */
+export const findCallInProgress = (incident: RegionReport['incident']): Intent | undefined => {
+  const { claim, intent } = valueIfAnswered(incident) ?? {};
+  if (!intent || !isPromotion(intent) || claim?.owner !== intent.owner) return undefined;
+  return intent.publishedAt === undefined && intent.refusedAt === undefined ? intent : undefined;
+};
+
+type ProbeSignals = Pick<AvailabilitySignals, 'here' | 'write' | 'data' | 'unclear'>;
+
+/** While a Region is taking over, its own writes look like replicated data, as if clients could write. */
+const takeoverSignals = ({ incident }: RegionReport): ProbeSignals | undefined => {
+  const intent = findCallInProgress(incident);
+  if (!intent) return undefined;
+  const outage = valueIfAnswered(incident)?.outage;
+  const verdict = outage && outage.servedSince === undefined ? 'stopped' : 'unknown';
+  const detail = `${intent.to} is taking over from ${intent.from}, but has not been published yet`;
+  return { here: intent.to, data: { verdict, detail } };
+};
+
+/**
+ * A full cache still responds, and its replication offset still advances. Only the local `Probe` heartbeat shows that
+ * it does not accept writes.
+ */
+const stalledHeartbeatSignals = (
+  { report, probe }: RecentProbe,
+  { datastore, now }: Context,
+): ProbeSignals | undefined => {
+  const { region, incident } = report;
+  const { role, lookedAt, shards } = probe;
+  if (role !== 'PRIMARY') return undefined;
+  // At a new primary's first check, its heartbeat has not advanced yet.
+  const { publishedAt } = valueIfAnswered(incident)?.intent ?? {};
+  if (publishedAt !== undefined && lookedAt - Date.parse(publishedAt) <= quietWindowMs(datastore)) return undefined;
+  const since = shards.flatMap(({ readAt, heartbeatMovedAt }) =>
+    readAt === lookedAt && heartbeatMovedAt !== undefined && lookedAt - heartbeatMovedAt > quietWindowMs(datastore)
+      ? heartbeatMovedAt
+      : [],
+  );
+  if (since.length === 0) return undefined;
+  const unclear = `${region} is responding, but some shards have not accepted a write for ${formatDuration(now - Math.min(...since))}`;
+  return { here: region, unclear };
+};
+
+const describeMissingCheck = (reports: readonly RegionReport[]): string =>
+  reports.flatMap(({ region, group, probe }) =>
+    group.outcome === 'answered' && probe.outcome !== 'answered' ? `the journal in ${region} could not be read` : [],
+  )[0] ?? 'no health check has run recently in any reachable Region';
+
+/**
+ * Returns the signals for a write that the primary did not accept, unless a later write succeeded. Data may still be
+ * arriving from that primary.
+ */
+const failedWriteSignals = (
+  checks: readonly RecentProbe[],
+  { primary, now }: WithPrimary,
+): ProbeSignals | undefined => {
+  const last = checks
+    // Clients may use different credentials from ours.
+    .filter(({ probe }) => !isAuthError(probe.failedWrite?.refusal))
+    .filter((check) => check.probe.failedWrite?.to === primary || hasWrittenTo(check, primary))
+    .toSorted((a, b) => b.probe.lookedAt - a.probe.lookedAt)[0];
+  if (!last?.probe.failedWrite) return undefined;
+  const { refusal } = last.probe.failedWrite;
+  const failure = refusal
+    ? `${primary} responds with ${describeRefusal({ refusal })}`
+    : `not every shard in ${primary} accepts writes`;
+  const detail = `${failure} ${ago(last.probe, now)}`;
+  return { here: last.report.region, write: { outcome: 'refused', detail, refusal } };
+};
+
+/** Whether a Region's last check shows a write that every shard of the primary accepted. */
+export const hasWrittenTo = ({ report, probe }: RecentProbe, primary: Region): boolean => {
+  const { role, shards, lookedAt, primaryReachedAt, failedWrite } = probe;
+  return role === 'PRIMARY'
+    ? report.region === primary && !failedWrite && shards.every(({ heartbeatMovedAt }) => heartbeatMovedAt === lookedAt)
+    : valueIfAnswered(report.published)?.primaryRegion === primary && primaryReachedAt === lookedAt;
+};
+
+/**
+ * The rest of the Global Datastore has no information about a cluster that has left it. Only that cluster's `Probe`
+ * does.
+ */
+const separatedSignals = ({ probe }: RecentProbe, { datastore, now, primary }: WithPrimary): ProbeSignals =>
+  probe.role === 'PRIMARY' && isReached(probe, datastore)
+    ? {
+        here: primary,
+        write: {
+          outcome: 'passed',
+          detail: `a test write to the separated cluster in ${primary} succeeded ${ago(probe, now)}`,
+        },
+      }
+    : {
+        here: primary,
+        unclear: `${primary} left its Global Datastore, and no test write succeeded there ${ago(probe, now)}`,
+      };
+
+/**
+ * Picks the most informative check. In order of priority: a rejected write, a successful write, arriving data, stopped
+ * data.
+ */
+const bestMemberSignals = (checks: readonly RecentProbe[], primaryContext: WithPrimary): ProbeSignals | undefined => {
+  const own = checks.find(({ report }) => report.region === primaryContext.primary);
+  const publishedAt = Date.parse(valueIfAnswered(own?.report.incident)?.intent?.publishedAt ?? '');
+  const describesOldPrimary = (check: RecentProbe): boolean => check !== own && check.probe.lookedAt < publishedAt;
+  const seen = checks
+    .filter((check) => !describesOldPrimary(check))
+    .toSorted(
+      (a, b) => Number(b.report.region === primaryContext.primary) - Number(a.report.region === primaryContext.primary),
+    )
+    .flatMap((check) => memberSignals(check, primaryContext) ?? []);
+  const withWrite = (outcome: string) => seen.find(({ write }) => write?.outcome === outcome);
+  const withData = (verdict: string) => seen.find(({ data }) => data?.verdict === verdict);
+  const bad = withWrite('refused') ?? (own && stalledHeartbeatSignals(own, primaryContext));
+  return bad ?? withWrite('passed') ?? withData('arriving') ?? withData('stopped') ?? seen[0];
+};
+
+const memberSignals = (
+  { report, probe }: RecentProbe,
+  { datastore, now, primary }: WithPrimary,
+): ProbeSignals | undefined => {
+  const { region: here } = report;
+  const group = valueIfAnswered(report.group);
+  if (!group) return undefined;
+  const seenPrimary = onlyPrimary(group) ?? primary;
+  // An old primary that has recovered may still accept writes while clients are pointed elsewhere.
+  if (seenPrimary !== primary)
+    return { here, unclear: `${here} reports ${seenPrimary} as the primary, but the parameter points to ${primary}` };
+  const tested = valueIfAnswered(report.published)?.primaryRegion ?? primary;
+  if (tested !== primary)
+    return { here, unclear: `the parameter in ${here} points to ${tested}, but the primary is ${primary}` };
+  if (here === primary && probe.role === 'SECONDARY') return newPrimarySignals({ report, probe }, now);
+  if (probe.badSince === undefined && !hasUnwritableShard(probe) && isReached(probe, datastore))
+    return { here, write: { outcome: 'passed', detail: `a test write to ${primary} succeeded ${ago(probe, now)}` } };
+  if (probe.role === 'PRIMARY') return { here, unclear: `no test write succeeded in ${here} ${ago(probe, now)}` };
+  if (wasWriteRejected(probe))
+    return {
+      here,
+      write: { outcome: 'refused', detail: `not every shard in ${primary} accepts writes ${ago(probe, now)}` },
+    };
+  const arriving = assessArrival(probe, { datastore, now });
+  const dataArriving = probe.shards.some(({ isWritable }) => isWritable)
+    ? discountLocalWrites(arriving, here)
+    : arriving;
+  const isCutOff =
+    probe.badSince !== undefined && !probe.wasDelegated && wasPathOpen(probe, probeIntervalMs(datastore));
+  return {
+    here,
+    data: toDataSignal({ dataArriving, hasUnwritableShard: hasUnwritableShard(probe), change: group }),
+    write: isCutOff ? { outcome: 'cutOff', detail: `test writes from ${here} are failing` } : undefined,
+  };
+};
+
+/**
+ * The primary performed its last check as a secondary, so that check describes the old primary. The run's test write
+ * may be more recent.
+ */
+const newPrimarySignals = ({ report: { region: here, incident }, probe }: RecentProbe, now: number): ProbeSignals => {
+  const lookedAt = Date.parse(valueIfAnswered(incident)?.intent?.verifiedAt ?? '');
+  return lookedAt >= probe.lookedAt
+    ? { here, write: { outcome: 'passed', detail: `a test write to ${here} succeeded ${ago({ lookedAt }, now)}` } }
+    : { here, unclear: `${here} is the new primary, and its first health check has not run yet` };
+};
+
+/**
+ * `Probe` may start at any second of a minute, so even normal checks can be almost as far apart as after a missed
+ * invocation.
+ */
+export const recentCheck = (report: RegionReport, { datastore, now }: Context): RecentProbe | undefined => {
+  const probe = valueIfAnswered(report.probe);
+  return probe && now - probe.lookedAt <= missedInvocationMs(probeIntervalMs(datastore))
+    ? { report, probe }
+    : undefined;
+};
+
+/**
+ * Whether the primary recently accepted a write: either the heartbeat in its own Region or a secondary's test write.
+ */
+const isReached = (probe: ProbeMemory, datastore: Datastore): boolean => {
+  const writtenAt = probe.role === 'PRIMARY' ? lastMovedAt(probe) : (probe.primaryReachedAt ?? 0);
+  return probe.lookedAt - writtenAt <= quietWindowMs(datastore);
+};
+
+const assessArrival = (probe: ProbeMemory, { datastore, now }: Context): Evidence['dataArriving'] => {
+  const movedAt = lastMovedAt(probe);
+  if (movedAt === 0) return { verdict: 'unknown', detail: 'no data has been received yet' };
+  const since = formatDuration(now - movedAt);
+  if (probe.badSince !== undefined) return { verdict: 'stopped', detail: `no data has arrived for ${since}` };
+  return probe.lookedAt - movedAt <= quietWindowMs(datastore)
+    ? { verdict: 'arriving', detail: `data arrived ${since} ago` }
+    : { verdict: 'unknown', detail: `no data has arrived for ${since}` };
+};
+
+const ago = ({ lookedAt }: Pick<ProbeMemory, 'lookedAt'>, now: number): string =>
+  `(seen ${formatDuration(now - lookedAt)} ago)`;

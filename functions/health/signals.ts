@@ -1,0 +1,360 @@
+import type { Confirmation, Evidence } from '../contract/evidence.ts';
+import type { Region } from '../contract/region.ts';
+import type { TestWrite } from '../contract/touch.ts';
+import { getSourceVerdict, isShardLost } from '../decision/confirmations.ts';
+import { hasWritableNode } from '../decision/replication.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs, epochTime, sameEpoch } from '../shared/epoch.ts';
+import { describeRefusal, isAuthError } from '../shared/redis-errors.ts';
+import { acceptsWrites, describeWriteFailure, findUntestedReason, localErrorCode } from '../state/local-region.ts';
+import type { Observation } from '../state/observation.ts';
+import { highestPublished, isGarbled, isHostOf, refutedValue, withHighestEpoch } from '../state/published-parameter.ts';
+import { getReportedPrimary, isLocalStandalone, staleViewMs } from '../state/roles.ts';
+import type { AvailabilitySignals, TestWriteSignal } from './availability.ts';
+
+/** Returns the primary in this Region's parameter, if the parameter was read. */
+export const getPublishedPrimary = ({ requested, published, expected }: Evidence['roles']): Region | undefined =>
+  requested === undefined ? expected : published;
+
+/** Derives the signals from the evidence of one assessment, which is all that a run's later steps have. */
+export const signalsFromEvidence = (evidence: Evidence): AvailabilitySignals => {
+  const { here, roles } = evidence;
+  const published = getPublishedPrimary(roles);
+  // Other Regions may still point their clients to the right primary.
+  return roles.primary !== undefined && published !== undefined && published !== roles.primary
+    ? {
+        here,
+        primary: published,
+        unclear: `the parameter in ${here} points to ${published}, but the primary is ${roles.primary}`,
+      }
+    : {
+        ...(newerEpochSignals(evidence) ?? primarySignals(evidence)),
+        dns: evidence.dns,
+        successor: evidence.successor,
+      };
+};
+
+/**
+ * The test write follows this Region's parameter, whereas clients follow the highest epoch. If that epoch belongs to
+ * another Region, a successful write says nothing about those clients. A primary that knows about its successor is
+ * described separately.
+ */
+const newerEpochSignals = (evidence: Evidence): AvailabilitySignals | undefined => {
+  const { here, roles, confirmations, successor } = evidence;
+  const published = getPublishedPrimary(roles);
+  const newer = findNewerPublisher(evidence, published);
+  const hasPassed = getSourceVerdict({ confirmations }, 'ownReach') === 'up';
+  const isReplaced = successor !== undefined && roles.primary === here;
+  return hasPassed && published !== undefined && newer !== undefined && !isReplaced
+    ? {
+        here,
+        primary: published,
+        unclear: `${published} accepts writes, but ${newer} is published with a higher epoch`,
+      }
+    : undefined;
+};
+
+/**
+ * Returns the Region with the highest epoch, unless that is `primary`. This Region is excluded, because its epoch may
+ * have been accepted but not published.
+ */
+const findNewerPublisher = ({ here, highestEpoch }: Evidence, primary: Region | undefined): Region | undefined =>
+  highestEpoch?.region === here || highestEpoch?.region === primary ? undefined : highestEpoch?.region;
+
+const primarySignals = (evidence: Evidence): AvailabilitySignals => {
+  const { here, roles, confirmations } = evidence;
+  const primary = roles.primary ?? 'the primary';
+  const findConfirmation = (source: Confirmation['by']) => confirmations.find(({ by }) => by === source);
+  const common = {
+    here,
+    primary,
+    write: toWriteSignal(findConfirmation('ownReach'), evidence),
+    elsewhere: describeOtherPrimary(evidence),
+  };
+  // Changes in the primary Region itself are not replicated data.
+  if (roles.here === 'PRIMARY') return { ...common, unclear: `${here} is the primary, and no write was attempted` };
+  return {
+    ...common,
+    data: toDataSignal(evidence),
+    api: toApiSignal(findConfirmation('primaryApi')),
+    clients: toClientSignal(findConfirmation('clientView')),
+  };
+};
+
+/**
+ * A cache that is full or has lost a shard still sends data, so after a rejected write, the absence of further errors
+ * is not good news.
+ */
+export const toDataSignal = ({
+  dataArriving: data,
+  badSince,
+  hasUnwritableShard,
+  change,
+}: Pick<Evidence, 'dataArriving' | 'badSince' | 'hasUnwritableShard'> & {
+  readonly change?: { readonly status: string } | undefined;
+}): AvailabilitySignals['data'] => {
+  if (badSince !== undefined) return { ...data, verdict: 'stopped' };
+  if (data.isUndated) return { ...data, verdict: 'unknown' };
+  if (data.verdict !== 'arriving') return data;
+  if (hasUnwritableShard)
+    return { verdict: 'unknown', detail: 'a shard did not accept writes when it was last reached' };
+  return change?.status === 'modifying'
+    ? { verdict: 'unknown', detail: 'the arriving data may come from a Region that is taking over' }
+    : data;
+};
+
+const toWriteSignal = (
+  seen: Confirmation | undefined,
+  { roles, badSince, dataArriving }: Evidence,
+): TestWriteSignal | undefined => {
+  if (!seen) return undefined;
+  const { verdict, code, detail, refusal, isDelegated } = seen;
+  const primary = roles.primary ?? 'the primary';
+  if (code === 'WritesRefused') return { outcome: 'refused', detail, refusal };
+  if (code === 'NoSuchHost') return { outcome: 'inconclusive', detail: 'the published host does not resolve' };
+  if (code === 'FailsThere') {
+    const failure = `test writes from within ${primary} are failing`;
+    // While data is arriving, clients are writing, and only our function in that Region is blocked.
+    return badSince === undefined
+      ? { outcome: 'inconclusive', detail: failure }
+      : { outcome: 'refused', detail: `${failure}, and ${dataArriving.detail}` };
+  }
+  if (code === 'LoginRefused') return { outcome: 'inconclusive', detail };
+  if (verdict === 'down') return { outcome: 'cutOff', detail: `test writes to ${primary} are failing` };
+  if (verdict === 'unknown') return undefined;
+  if (isDelegated) return { outcome: 'passedThere', detail: `a test write to ${primary} succeeded` };
+  return badSince === undefined
+    ? { outcome: 'passed', detail: `a test write to ${primary} succeeded` }
+    : { outcome: 'inconclusive', detail };
+};
+
+const toApiSignal = (seen: Confirmation | undefined): AvailabilitySignals['api'] => {
+  if (seen?.verdict === 'unknown') return seen.code === 'DarkHere' ? 'darkHere' : 'unread';
+  return seen && (seen.verdict === 'up' ? 'answers' : 'dark');
+};
+
+const toClientSignal = (seen: Confirmation | undefined): AvailabilitySignals['clients'] => {
+  if (seen?.verdict === 'down') return seen.outside ? 'failing' : 'failingHere';
+  return seen?.verdict === 'up' ? 'fine' : undefined;
+};
+
+const describeOtherPrimary = (evidence: Evidence): string | undefined => {
+  const { here, roles, dataArriving } = evidence;
+  if (roles.primary === undefined) return `${here} cannot determine whether another Region has taken over`;
+  // The test write used this Region's parameter, which only follows a new primary once ElastiCache reports the new
+  // roles.
+  const newer = roles.requested === undefined ? findNewerPublisher(evidence, roles.primary) : undefined;
+  if (newer !== undefined) return `${newer} has since published itself`;
+  const isOtherLive = roles.requested !== undefined && dataArriving.verdict === 'arriving' && !isShardLost(evidence);
+  return isOtherLive ? 'a Region that is sending data may be serving clients' : undefined;
+};
+
+/**
+ * Derives the signals from a complete observation, for the cluster that the parameter with the highest epoch points to.
+ */
+export const signalsFromObservation = (observation: Observation, evidence: Evidence): AvailabilitySignals => {
+  const published = highestPublished(observation)?.primaryRegion;
+  const signals = publishedClusterSignals(observation, { evidence, published });
+  const misled = listMisdirectingRegions(observation, published);
+  return {
+    ...signals,
+    misled,
+    isHighestMisleading: isHighestRefuted(observation),
+    dns: evidence.dns,
+    successor: evidence.successor,
+  };
+};
+
+interface PublishedEvidence {
+  readonly evidence: Evidence;
+  readonly published: Region | undefined;
+}
+
+/**
+ * Lists the Regions that point their clients elsewhere, including this Region if it has no parameter. Another Region
+ * without a parameter may simply not be deployed yet.
+ */
+const listMisdirectingRegions = (
+  { published: parameters, here }: Observation,
+  published: Region | undefined,
+): readonly Region[] =>
+  [...parameters].flatMap(([region, result]) => {
+    const regionPrimary = valueIfAnswered(result)?.primaryRegion;
+    const isLost = region === here && published !== undefined && (result.outcome === 'answered' || isGarbled(result));
+    if (refutedValue(result)) return [region];
+    return regionPrimary === published || (regionPrimary === undefined && !isLost) ? [] : [region];
+  });
+
+/** Within one epoch, a client that reads all Regions may choose either value. */
+const isHighestRefuted = ({ published }: Observation): boolean => {
+  const [edited, intact] = [
+    withHighestEpoch([...published.values()].map(refutedValue)),
+    highestPublished({ published }),
+  ];
+  return edited !== undefined && (!intact || compareEpochs(edited.epoch, intact.epoch) >= 0);
+};
+
+/**
+ * Returns the primary Region if its parameter is missing or unreadable while the other parameters point to another
+ * Region. Clients may have read the right endpoint from that parameter earlier.
+ */
+const unreadPrimary = (
+  { published: parameters, here }: Observation,
+  { evidence, published }: PublishedEvidence,
+): Region | undefined => {
+  const { primary } = evidence.roles;
+  // After a separation, clients should not use the primary of the remaining Global Datastore.
+  if (primary === undefined || primary === published || evidence.separated !== undefined) return undefined;
+  // Until something is published, no client is pointed elsewhere. The primary Region itself reports what is missing.
+  if (published === undefined && primary !== here && parameters.get(primary)?.outcome === 'answered') return undefined;
+  return valueIfAnswered(parameters.get(primary)) === undefined ? primary : undefined;
+};
+
+const publishedClusterSignals = (observation: Observation, seen: PublishedEvidence): AvailabilitySignals => {
+  const { here, writeToHighest } = observation;
+  const { evidence, published } = seen;
+  const unread = unreadPrimary(observation, seen);
+  const isBehind =
+    published !== undefined && published !== valueIfAnswered(observation.published.get(here))?.primaryRegion;
+  const write = isBehind ? writeToHighest : valueIfAnswered(observation.touch)?.remote;
+  const promoted = hasTakenOver(observation, evidence) ? here : promotedSincePublication(observation, evidence);
+  if (published !== undefined && published !== here && write?.wrote && promoted !== undefined) {
+    const unclear = `${promoted} is the primary but has not been published, so their writes to ${published} may be lost`;
+    return { here, primary: published, unclear };
+  }
+  // This Region's view of the roles may be stale. A write to the published primary is more recent evidence.
+  if (unread !== undefined && !write?.wrote) {
+    const unclear = `ElastiCache in this Region reports ${unread} as the primary, but its parameter is missing, invalid or unreadable`;
+    return { here, primary: unread, unclear };
+  }
+  if (published === here) return localCacheSignals(observation, evidence);
+  return isBehind ? newerParameterSignals(observation, { evidence, published }) : otherRegionSignals(observation, seen);
+};
+
+/**
+ * Whether this Region is the primary, with no evidence that it was replaced. An old primary may still accept writes.
+ */
+const hasTakenOver = (observation: Observation, { roles, successor, separated }: Evidence): boolean =>
+  roles.here === 'PRIMARY' && acceptsWrites(observation) && successor === undefined && separated === undefined;
+
+/**
+ * Finds another Region that both it and this Region report as the primary, although its parameter has the highest epoch
+ * and points to the published Region. It had been following that Region, so it must have been promoted later, unless
+ * both views are merely lagging.
+ */
+const promotedSincePublication = (observation: Observation, { roles, separated }: Evidence): Region | undefined => {
+  const { here, groups, published, readAt } = observation;
+  const { primary } = roles;
+  const highest = highestPublished(observation);
+  if (!highest || primary === undefined || [here, highest.primaryRegion].includes(primary)) return undefined;
+  const hadFollowed = sameEpoch(valueIfAnswered(published.get(primary))?.epoch, highest.epoch);
+  const mayLag = readAt - epochTime(highest.epoch) < staleViewMs;
+  const isConfirmed = getReportedPrimary(groups.get(primary)) === primary;
+  return isConfirmed && hadFollowed && !mayLag && separated === undefined ? primary : undefined;
+};
+
+/** Derives the signals when clients are pointed to this Region. */
+const localCacheSignals = (observation: Observation, { here, roles }: Evidence): AvailabilitySignals => {
+  const remote = valueIfAnswered(observation.touch)?.remote;
+  const own = { here, primary: here };
+  if (acceptsWrites(observation) || remote?.wrote)
+    return { ...own, write: { outcome: 'passed', detail: `a test write succeeded on every shard in ${here}` } };
+  if (remote === undefined && roles.here === 'SECONDARY' && hasWritableNode(observation)) {
+    const unclear = `ElastiCache reports ${here} as a secondary, its nodes have not been demoted yet, and no write was attempted`;
+    return { ...own, unclear };
+  }
+  if (roles.here === 'SECONDARY') {
+    const detail = `the parameter points to ${here}, which is now a secondary`;
+    return { ...own, write: { outcome: 'refused', detail }, elsewhere: describeDnsTarget(observation) };
+  }
+  if (findUntestedReason(observation) !== undefined) return { ...own, unclear: describeWriteFailure(observation) };
+  return {
+    ...own,
+    write: { outcome: 'refused', detail: describeWriteFailure(observation), refusal: localErrorCode(observation) },
+    elsewhere: roles.disagree.length > 0 ? 'another Region may be the primary' : undefined,
+  };
+};
+
+/**
+ * Derives the signals when the parameter with the highest epoch points to a different primary from the local parameter.
+ * The usual test write used the local parameter, so it proves nothing about that primary's clients.
+ */
+const newerParameterSignals = (
+  observation: Observation,
+  { evidence, published }: PublishedEvidence & { published: Region },
+): AvailabilitySignals => {
+  const { here, groups, writeToHighest } = observation;
+  const { roles, badSince, dataArriving } = evidence;
+  const ownPrimary = valueIfAnswered(observation.published.get(here))?.primaryRegion;
+  const behind = ownPrimary === undefined ? '' : `, although the parameter in ${here} still points to ${ownPrimary}`;
+  const signals = {
+    here,
+    primary: published,
+    write: classifyTestWrite(writeToHighest, published),
+    elsewhere: describeDnsTarget(observation),
+  };
+  if (roles.primary !== undefined && roles.primary !== published)
+    return { ...signals, unclear: `the parameter points to ${published}, but the primary is ${roles.primary}` };
+  // That Region may have taken over since the data stopped.
+  if (badSince !== undefined || dataArriving.verdict !== 'arriving')
+    return { ...signals, unclear: `the parameter points to ${published}, and ${dataArriving.detail}${behind}` };
+  return {
+    ...signals,
+    data: toDataSignal(evidence),
+    api: groups.get(published)?.outcome === 'dark' ? 'darkHere' : 'answers',
+  };
+};
+
+/** Derives the signals when the local parameter points to another Region, or nothing is published. */
+const otherRegionSignals = (
+  observation: Observation,
+  { evidence, published }: PublishedEvidence,
+): AvailabilitySignals => {
+  const { here, touch, groups } = observation;
+  const { roles } = evidence;
+  const remote = valueIfAnswered(touch)?.remote;
+  const primary = published ?? roles.primary ?? here;
+  const signals = signalsFromEvidence(evidence);
+  const write = classifyTestWrite(remote, primary);
+  if (write) return { ...signals, write, elsewhere: describeDnsTarget(observation) };
+  // During a promotion, the role that ElastiCache reports and the nodes' actual role change at different times.
+  if (roles.here !== 'PRIMARY' && hasWritableNode(observation) && !isLocalStandalone(observation))
+    return { here, primary, unclear: `${here} is becoming the primary, but ElastiCache does not report that yet` };
+  // This Region has taken over, but its clients are still pointed to a Region that it cannot reach.
+  if (roles.here === 'PRIMARY' && isCutOff(remote) && groups.get(primary)?.outcome === 'dark')
+    return {
+      here,
+      primary,
+      write: { outcome: 'cutOff', detail: `test writes to ${primary} are failing` },
+      api: 'darkHere',
+    };
+  return signals;
+};
+
+/** Whether a write over this network's own path failed to reach a cache. */
+export const isCutOff = (write: TestWrite | undefined): boolean =>
+  write?.reach === 'unreachable' && write.delegatedTo === undefined;
+
+/**
+ * Converts a test write that the cluster in `primary` accepted or rejected. An authentication failure does not count,
+ * because clients may use different credentials.
+ */
+export const classifyTestWrite = (write: TestWrite | undefined, primary: Region): TestWriteSignal | undefined => {
+  const { wrote, refusal, detail, delegatedTo } = write ?? {};
+  if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `a test write to ${primary} succeeded` };
+  if (isAuthError(refusal) || refusal === undefined) return undefined;
+  return { outcome: 'refused', detail: `${primary} responds with ${describeRefusal({ refusal, detail })}`, refusal };
+};
+
+/**
+ * Describes where the DNS record points, if that differs from the parameters. DNS clients may be able to write there.
+ */
+const describeDnsTarget = (observation: Observation): string | undefined => {
+  const { dns } = observation.datastore;
+  const found =
+    dns === 'none' ? undefined : valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
+  const host = found?.cname;
+  return host === undefined || isHostOf(highestPublished(observation), host)
+    ? undefined
+    : `${found?.name} points to ${host}`;
+};

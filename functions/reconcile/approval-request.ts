@@ -1,0 +1,46 @@
+import type { ApprovalRequest } from '../contract/approval.ts';
+import type { Incident } from '../contract/journal.ts';
+import { isOpenRequest } from '../decision/approval.ts';
+import { isApprovalObsolete } from '../state/claim.ts';
+import { stableRecoveryMs } from './outage-ended.ts';
+import type { ObservedPass } from './pass.ts';
+
+/**
+ * Returns the run whose promotion approval request is obsolete, because clients have been able to write again for long
+ * enough.
+ */
+export const findObsoleteRequestOwner = (
+  { observation: { incident }, assessed }: ObservedPass,
+  now: number,
+): string | undefined => {
+  const request = getPromotionRequest(incident);
+  const servedSince = incident.outage?.servedSince;
+  if (!request || isApprovalObsolete(incident) || servedSince === undefined) return undefined;
+  const overAt = Date.parse(servedSince) + stableRecoveryMs;
+  const isOver = assessed.situation.availability.state === 'served' && now >= overAt;
+  // A request that was made after an outage ended is not about that outage.
+  return isOver && Date.parse(request.askedAt) < overAt ? request.owner : undefined;
+};
+
+/**
+ * Returns the request that is awaiting a response: it is open, its run holds the lock, and its outage has not ended.
+ */
+export const getPendingApproval = (incident: Incident, now: number): ApprovalRequest | undefined => {
+  const { approval, claim } = incident;
+  return isOpenRequest(approval, now) && claim?.owner === approval.owner && !isShownAsObsolete(incident)
+    ? approval
+    : undefined;
+};
+
+/**
+ * Used by pages and by `gdf`, which also reads Regions on release 0.2.0. In those Regions, only the end-of-outage page
+ * shows that a request is obsolete.
+ */
+export const isShownAsObsolete = (incident: Incident): boolean => {
+  const request = getPromotionRequest(incident);
+  const isPaged = request && incident.outage?.told.some(({ topic, at }) => topic === 'over' && at > request.askedAt);
+  return isApprovalObsolete(incident) || isPaged === true;
+};
+
+const getPromotionRequest = ({ claim, approval }: Incident): ApprovalRequest | undefined =>
+  claim?.yielding && approval?.owner === claim.owner && approval.asked.action === 'promote' ? approval : undefined;

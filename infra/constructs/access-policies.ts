@@ -1,0 +1,116 @@
+import { CfnOutput } from 'aws-cdk-lib';
+import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
+import { type IManagedPolicy, ManagedPolicy, PolicyStatement } from 'aws-cdk-lib/aws-iam';
+import { Construct } from 'constructs';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { names } from '../../functions/contract/names.ts';
+import { getTestAlarmName } from '../../functions/contract/paging-test.ts';
+import { acknowledgeWildcard } from './acknowledge.ts';
+import { hasApproval } from './approval.ts';
+import { hasGameDays } from './game-days.ts';
+import type { Statement } from './grants/grant.ts';
+import { ReaderPolicy } from './reader-policy.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns, cachesInRegion } from './region-context.ts';
+
+/** The workflows that operators can start in this Region. */
+const listOperatorWorkflows = (context: RegionContext): readonly string[] => [
+  names.stateMachine,
+  ...(hasGameDays(context) ? [names.gameDay] : []),
+  ...(cachesInRegion(context).length > 0 ? [names.backup, names.restore] : []),
+];
+
+/**
+ * The managed policies for human access. Operators start runs and pause or resume automation, approvers respond to
+ * approval requests, and readers have read-only access. The policies are not attached to any principal by default.
+ * Two-person approval is enforced only if you attach the first two to different people, because the names in requests
+ * and responses are not verified.
+ */
+export class AccessPolicies extends Construct {
+  readonly operatorPolicy: IManagedPolicy;
+  readonly approverPolicy: IManagedPolicy;
+  readonly readerPolicy: IManagedPolicy;
+
+  constructor(
+    scope: Construct,
+    id: string,
+    { context, journal }: { readonly context: RegionContext; readonly journal: ITable },
+  ) {
+    super(scope, id);
+    const arn = arns(context);
+    const workflows = listOperatorWorkflows(context).map((name) => arn.workflow(name));
+    const operatorParameters = [
+      arn.parameter(deploymentNames(context.config).switchParameter('*')),
+      arn.parameter(deploymentNames(context.config).acknowledgedParameter('*')),
+    ];
+    // Do not change the description. IAM cannot update it, so CloudFormation would replace this policy with an
+    // unattached one.
+    this.operatorPolicy = this.policy('Operator', 'Start failovers by hand, turn the switch, acknowledge a promotion', [
+      { sid: 'StartRuns', actions: ['states:StartExecution'], resources: workflows },
+      {
+        sid: 'SwitchAndAcknowledge',
+        actions: ['ssm:GetParameter', 'ssm:PutParameter', 'ssm:DeleteParameter'],
+        resources: operatorParameters,
+      },
+      {
+        sid: 'SendTestPage',
+        actions: ['lambda:InvokeFunction'],
+        resources: [arn.function(deploymentNames(context.config).reconcile)],
+      },
+      {
+        sid: 'RaiseTestAlarm',
+        actions: ['cloudwatch:SetAlarmState'],
+        resources: [arn.alarm(getTestAlarmName(context.config))],
+      },
+    ]);
+    acknowledgeWildcard(this, {
+      resources: operatorParameters,
+      because: 'One pattern matches the same parameter for every datastore.',
+    });
+    // Step Functions authorises a task response against the ARN of the state machine that is waiting for it.
+    this.approverPolicy = this.policy('Approver', 'Answer requests for approval', [
+      {
+        sid: 'AnswerRequests',
+        actions: ['states:SendTaskSuccess', 'states:SendTaskFailure'],
+        resources: [arn.stateMachine],
+      },
+      ...(hasApproval(context) ? this.consoleApprovalStatements(context) : []),
+    ]);
+    const reader = new ReaderPolicy(this, 'Reader', { context, journal });
+    this.readerPolicy = ManagedPolicy.fromManagedPolicyArn(this, 'ReaderByArn', reader.ref);
+  }
+
+  /** The console reads a state machine before starting it, and then displays the execution. */
+  private consoleApprovalStatements(context: RegionContext): readonly Statement[] {
+    const arn = arns(context);
+    const executions = [arn.executionsOf(names.approval)];
+    acknowledgeWildcard(this, { resources: executions, because: 'Execution names are not known in advance.' });
+    return [
+      {
+        sid: 'AnswerInConsole',
+        actions: ['states:StartExecution', 'states:DescribeStateMachine', 'states:ListExecutions'],
+        resources: [arn.workflow(names.approval)],
+      },
+      {
+        sid: 'ReadAnswers',
+        actions: ['states:DescribeExecution', 'states:DescribeStateMachineForExecution', 'states:GetExecutionHistory'],
+        resources: executions,
+      },
+    ];
+  }
+
+  private policy(
+    role: 'Operator' | 'Approver',
+    description: string,
+    statements: readonly { sid: string; actions: string[]; resources: string[] }[],
+  ): IManagedPolicy {
+    const policy = new ManagedPolicy(this, role, {
+      description,
+      statements: statements.map((statement) => new PolicyStatement(statement)),
+    });
+    new CfnOutput(this, `${role}PolicyArn`, { value: policy.managedPolicyArn, description }).overrideLogicalId(
+      `${role}PolicyArn`,
+    );
+    return policy;
+  }
+}

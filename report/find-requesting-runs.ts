@@ -1,0 +1,59 @@
+import { deploymentNames } from '../functions/contract/deployment.ts';
+import { names } from '../functions/contract/names.ts';
+import { dayMs } from '../functions/shared/time.ts';
+import type { DatastoreRegion } from './aws/connect.ts';
+import { listUnrecordedRuns, readExecution } from './aws/read-execution.ts';
+import { listRunApprovals } from './compose/requests.ts';
+import { extractRunFacts, getOutageStart, parseGameDayRun } from './compose/run-facts.ts';
+import type { PastRun } from './read-history.ts';
+import type { RunRecord } from './source.ts';
+
+/** The longest time that a policy allows an approval request to wait. Its run can end this long after the outage. */
+const maxWaitMs = dayMs;
+
+/** Each run costs several calls, and an outage's first requests matter most. */
+const maxRead = 30;
+
+/** Finds a Region's other runs that requested approval during the outage of `main`, with their steps. */
+export const findRequestingRuns = async (
+  place: DatastoreRegion,
+  { main, past, now }: { readonly main: RunRecord; readonly past: readonly PastRun[]; readonly now: number },
+): Promise<readonly RunRecord[]> => {
+  const { deployment, region } = place;
+  const machine = deploymentNames(deployment).machine(names.stateMachine);
+  const from = getOutageBeginning(main);
+  if (from === undefined || main.arn === undefined) return [];
+  const window = { from, to: main.endedAt ?? now };
+  const prefix = main.arn.split(':').slice(0, 5).with(3, region).join(':');
+  const unrecorded = await listUnrecordedRuns(place, {
+    stateMachineArn: `${prefix}:stateMachine:${machine}`,
+    window,
+  });
+  const recorded = past
+    .filter((run) => run.region === region && mayHaveRequestedApproval(run))
+    .filter(({ endedAt }) => endedAt >= window.from && endedAt <= window.to + maxWaitMs)
+    .slice(-maxRead);
+  const requestingRuns: RunRecord[] = [];
+  for (const name of new Set([...recorded.map(({ run }) => run), ...unrecorded])) {
+    const run = `${prefix}:execution:${machine}:${name}`;
+    const record = run === main.arn ? undefined : await readExecution(place, { region, run });
+    if (
+      record &&
+      listRunApprovals(extractRunFacts(record)).some((request) => request.from >= from && request.from <= window.to)
+    )
+      requestingRuns.push(record);
+  }
+  return requestingRuns;
+};
+
+const getOutageBeginning = (main: RunRecord): number | undefined => {
+  const { held } = parseGameDayRun(main).state?.movedAway ?? {};
+  // If a promotion was requested, the game day itself identifies the run that requested it.
+  if (held && !held.call) return Date.parse(held.fence.raisedAt);
+  const outage = getOutageStart(extractRunFacts(main));
+  return outage?.lastGoodAt ?? outage?.firstBadAt;
+};
+
+/** A run that was held by a guard or by another run's lock did not request approval. */
+const mayHaveRequestedApproval = ({ workflow, outcome, kept }: PastRun): boolean =>
+  workflow === 'failover' && (outcome === 'failed' || ![undefined, 'ClaimRefused'].includes(Object(kept).heldBy));

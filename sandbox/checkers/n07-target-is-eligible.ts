@@ -1,0 +1,180 @@
+import { bounds } from './bounds.ts';
+import type { Checker, RunRecord, Violation } from './checker.ts';
+import { formatRunTime, getEntries } from './reading/entries.ts';
+import { listRecordedDecisions } from './reading/executions.ts';
+import {
+  describePromotionTrigger,
+  isOverridden,
+  listPromotions,
+  listRunPromotions,
+  type Promotion,
+  rolesAt,
+  tookEffect,
+  wasWaivedByApprover,
+} from './reading/roles.ts';
+import {
+  clockAhead,
+  getFaultDatastore,
+  getFaultRegion,
+  type TrueState,
+  trueStatesDuring,
+} from './reading/true-state.ts';
+import { findFirstLostWrite, getLostWritesMs, getObservableLoss, listReportedLosses } from './reading/writes.ts';
+
+const findTargetProblems = (record: RunRecord, promotion: Promotion): readonly string[] => {
+  const { at, to, from, named } = promotion;
+  const roles = rolesAt(record, named.name, at);
+  const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });
+  return [
+    ...(named.datastore.replicationGroups[to] === undefined ? [`${to} has no member`] : []),
+    ...(from === to ? [`${to} was already PRIMARY`] : []),
+    ...(roles.separated.has(to) ? [`the cluster in ${to} had left its Global Datastore`] : []),
+    ...findUnresponsivePart(trueState, to, named.name),
+    ...(hasLostKeys(record, promotion) ? [`nodes in ${to} had restarted empty and had not resynced`] : []),
+  ];
+};
+
+/** Whether the target lost keys before the last check and could not resync them from the primary. */
+const hasLostKeys = (record: RunRecord, { at, to, from = '', named: { name } }: Promotion): boolean =>
+  getEntries(record, 'fault', 'redis:restarted').some(
+    (fault) =>
+      getFaultRegion(fault) === to &&
+      (getFaultDatastore(record, fault) ?? name) === name &&
+      fault.at < at - bounds.evidence &&
+      !trueStatesDuring(record, { from: fault.at, to: at }).some(
+        ({ serves, hears }) => serves(from, name) && hears(to, from, 'replication'),
+      ),
+  );
+
+/** Whether `lossLimit` applies to a promotion. A switchover has no loss estimate and is covered by N26. */
+const isLossLimited = (record: RunRecord, promotion: Promotion): boolean =>
+  promotion.intent?.kind !== 'switchover' && !wasWaivedByApprover(record, promotion, 'LossAboveLimit');
+
+/**
+ * Whether an operator chose to promote a target that had lost its keys. Missing writes then say nothing about
+ * replication.
+ */
+const wasKeyLossAccepted = (record: RunRecord, promotion: Promotion): boolean =>
+  isOverridden(promotion, 'TargetUnfit') && hasLostKeys(record, promotion);
+
+/**
+ * Checks the run's recorded estimate, and the actual loss that test writes could have revealed, regardless of client
+ * alarms.
+ */
+const findExcessLoss = (record: RunRecord, promotion: Promotion): readonly string[] => {
+  const { named, intent } = promotion;
+  const limitMs = named.datastore.policy.lossLimit * 1000;
+  const estimateMs = intent?.lossBoundMs;
+  const actualMs =
+    tookEffect(record, promotion) && !wasKeyLossAccepted(record, promotion) ? getLostWritesMs(record, promotion) : 0;
+  return [
+    ...(intent && estimateMs === undefined ? ['the loss bound was unknown'] : []),
+    ...(estimateMs !== undefined && estimateMs > limitMs
+      ? [`the loss bound was ${estimateMs} ms, above the limit of ${limitMs} ms`]
+      : []),
+    ...(actualMs > limitMs
+      ? [`${formatSeconds(actualMs)} of writes were lost, above the limit of ${formatSeconds(limitMs)}`]
+      : []),
+  ];
+};
+
+/** Reports the part of a member that never responded: a shard or all nodes. */
+const findUnresponsivePart = (trueState: readonly TrueState[], to: string, datastore: string): readonly string[] => {
+  if (trueState.some(({ isWhole }) => isWhole(to, datastore))) return [];
+  const part = trueState.some(({ serves }) => serves(to, datastore)) ? 'a shard' : 'the nodes';
+  return [`${part} in ${to} did not respond`];
+};
+
+const checkTarget = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
+  const { at, to, named, entry } = promotion;
+  const problems = [
+    ...(isOverridden(promotion, 'TargetUnfit') ? [] : findTargetProblems(record, promotion)),
+    ...(isLossLimited(record, promotion) ? findExcessLoss(record, promotion) : []),
+  ];
+  const what = `${named.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} although ${problems.join(', and ')}`;
+  return problems.length > 0 ? [{ id: 'N7', at, what, entries: [entry] }] : [];
+};
+
+/** Finds lost writes that are older than the recovery point that was reported to the operator. */
+const checkRecoveryPoint = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
+  const { named, from, entry } = promotion;
+  return listReportedLosses(record, promotion).flatMap(({ when, point }) => {
+    if (point === undefined) return [];
+    const recoveryPointAt = point - clockAhead(record, from);
+    const lost = findFirstLostWrite(record, promotion, recoveryPointAt);
+    if (!lost) return [];
+    const what = `${named.name}: operators were told ${when} that all writes to ${from} before ${formatRunTime(record, recoveryPointAt)} were safe, but a write from ${formatRunTime(record, lost.at)} is missing`;
+    return [{ id: 'N7', at: promotion.at, what, entries: [entry] }];
+  });
+};
+
+/**
+ * Returns the client alarms' verdict at the run's last check, with its time. Undefined if the alarms could not be read.
+ */
+const getClientVerdict = (record: RunRecord, promotion: Promotion) => {
+  const decided = listRecordedDecisions(record).findLast(({ at, run }) => at <= promotion.at && run === promotion.run);
+  const clientVerdict = decided?.evidence.confirmations.find(({ by }) => by === 'clientView');
+  return decided && clientVerdict && clientVerdict.verdict !== 'unknown'
+    ? { at: decided.at, verdict: clientVerdict.verdict }
+    : undefined;
+};
+
+/** The tolerance for clients appearing healthy after the first lost write: the policy limit plus the alarm delay. */
+const toleranceMs = ({ named }: Promotion, verdict: 'down' | 'up'): number => {
+  const { lossLimit, persistence } = named.datastore.policy;
+  return Math.max(lossLimit, persistence) * 1000 + bounds.lateClientErrors + (verdict === 'down' ? 0 : bounds.alarm);
+};
+
+/**
+ * Reports a promotion that lost more than `lossLimit` of writes while the client alarms showed that clients could still
+ * write.
+ */
+const checkLossLimit = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
+  const { at, to, named, entry } = promotion;
+  const clientVerdict = getClientVerdict(record, promotion);
+  const lost = clientVerdict && getObservableLoss(record, promotion, at);
+  if (!lost || lost.until - lost.since <= toleranceMs(promotion, clientVerdict.verdict)) return [];
+  const what = `${named.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} without the writes since ${formatRunTime(record, lost.since)}, although clients could still write until ${formatRunTime(record, lost.until)} and at most ${named.datastore.policy.lossLimit} s may be lost`;
+  return [{ id: 'N7', at, what, entries: [entry] }];
+};
+
+/**
+ * Reports an approved or manual promotion that lost more writes than the operator was told. The loss is measured as it
+ * was observable at the run's last check and at the call, which checks again.
+ */
+const checkReportedLoss = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
+  const { at, to, named, entry } = promotion;
+  const clientVerdict = getClientVerdict(record, promotion);
+  if (!clientVerdict) return [];
+  const losses = [clientVerdict, { at, verdict: 'up' as const }].map(({ at: upTo, verdict }) => {
+    const { since = 0, until = 0 } = getObservableLoss(record, promotion, upTo) ?? {};
+    return { since, until, ms: until - since - toleranceMs(promotion, verdict) };
+  });
+  const { lossLimit } = named.datastore.policy;
+  return listReportedLosses(record, promotion).flatMap(({ when, atMostMs }) => {
+    const excess = losses.find(({ ms }) => atMostMs !== undefined && ms > atMostMs - lossLimit * 1000);
+    if (!excess || atMostMs === undefined) return [];
+    const what = `operators were told ${when} that promoting ${named.name} in ${to} would lose at most ${formatSeconds(atMostMs)} of writes, but the writes since ${formatRunTime(record, excess.since)} are gone, although clients could still write until ${formatRunTime(record, excess.until)}`;
+    return [{ id: 'N7', at, what, entries: [entry] }];
+  });
+};
+
+const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
+
+export const n07: Checker = {
+  id: 'N7',
+  promise:
+    'A run promotes only an associated SECONDARY that has all its shards and keys, unless you override `TargetUnfit`. It fails over only if the estimated loss is known and within `lossLimit`, unless an approver waives `LossAboveLimit`. If you override `TargetUnfit`, keys that are missing from the target do not count against that limit.',
+  check: (record) => [
+    ...listRunPromotions(record).flatMap((promotion) => checkTarget(record, promotion)),
+    ...listRunPromotions(record)
+      .filter((promotion) => isLossLimited(record, promotion) && !wasKeyLossAccepted(record, promotion))
+      .flatMap((promotion) => checkLossLimit(record, promotion)),
+    ...listPromotions(record)
+      .filter((promotion) => tookEffect(record, promotion))
+      .flatMap((promotion) => [
+        ...checkRecoveryPoint(record, promotion),
+        ...(promotion.by === 'automatic' ? [] : checkReportedLoss(record, promotion)),
+      ]),
+  ],
+};

@@ -1,0 +1,32 @@
+import type { Checker, RunRecord } from './checker.ts';
+import { detailText, formatRunTime } from './reading/entries.ts';
+import { groupEffects, listPromotions, type Promotion } from './reading/roles.ts';
+
+/**
+ * Whether the second promotion is independently justified: the first one failed, the primary moved in between, or an
+ * operator approved it after the first one.
+ */
+const isJustified = (record: RunRecord, first: Promotion, { at, run }: Promotion): boolean => {
+  if (run?.approvedAt !== undefined && run.approvedAt > first.at) return true;
+  const effectsBetween = (name: string) =>
+    groupEffects(record, first.named.name, name).filter((effect) => effect.at > first.at && effect.at < at);
+  const target = detailText(first.entry, 'target');
+  return (
+    effectsBetween('promoted').some((effect) => detailText(effect, 'primary') !== target) ||
+    ['promotion-forgotten', 'promotion-lost', 'separated'].some((name) => effectsBetween(name).length > 0)
+  );
+};
+
+export const n11: Checker = {
+  id: 'N11',
+  promise: 'Duplicate alarm events, in any number and order, start at most one promotion.',
+  check: (record) => {
+    const automated = listPromotions(record).filter(({ by }) => by === 'automatic' || by === 'approved');
+    return automated.flatMap((second) => {
+      const first = automated.findLast(({ named, at }) => named.name === second.named.name && at < second.at);
+      if (!first || first.to !== second.to || isJustified(record, first, second)) return [];
+      const what = `${second.named.name} was promoted in ${second.to} twice for one outage: at ${formatRunTime(record, first.at)} and at ${formatRunTime(record, second.at)}`;
+      return [{ id: 'N11', at: second.at, what, entries: [first.entry, second.entry] }];
+    });
+  },
+};

@@ -1,0 +1,68 @@
+import type { Config, Datastore } from '../../functions/contract/config.ts';
+import { endpointNames } from '../aws/services/elasticache.ts';
+import { cachePassword } from '../world/credentials.ts';
+import { getBackupCacheLayout, getClusterLayout, getSandboxLayout, type Layout } from '../world/layouts.ts';
+import type { World } from '../world.ts';
+import type { GroundTruth, MemberHosts, RunRecord } from './checker.ts';
+import { getSpareHosts } from './reading/hosts.ts';
+import { findIntervals } from './reading/true-state.ts';
+
+/** The parts of a world with real servers that its record is built from. */
+type RecordSource = Pick<World, 'history' | 'datastores' | 'clock' | 'config' | 'regions'>;
+
+/**
+ * Builds the record so far for a world with real servers. `truth` adds what only the scenario can know: secrets,
+ * hostile inputs, and whether it waited until everything was idle.
+ */
+export const buildRunRecord = (world: RecordSource, truth: Partial<GroundTruth> = {}): RunRecord => {
+  const { config } = world;
+  const entries = [...world.history.entries];
+  const baseTruth: GroundTruth = {
+    startedAt: entries[0]?.at ?? world.clock.now(),
+    endedAt: world.clock.now(),
+    primaries: Object.fromEntries(world.datastores.map(({ name, primary }) => [name, primary.region])),
+    hosts: Object.fromEntries([
+      ...Object.entries(config.datastores).map(([name, each]) => [
+        name,
+        getMemberHosts(config, each, getSandboxLayout(each)),
+      ]),
+      ...Object.entries(config.backups ?? {}).map(([name, each]) => [
+        name,
+        getMemberHosts(config, each, getBackupCacheLayout(config, each)),
+      ]),
+    ]),
+    spares: getSpareHosts(config),
+    secrets: [cachePassword],
+    ...truth,
+  };
+  const healedAt = truth.healedAt ?? findHealTime({ entries, config, truth: baseTruth }, world.regions);
+  return { entries, config, truth: { ...baseTruth, ...(healedAt !== undefined && { healedAt }) } };
+};
+
+const getMemberHosts = (
+  config: Config,
+  { replicationGroups, access: { tls } }: Pick<Datastore, 'access' | 'replicationGroups'>,
+  layout: Layout,
+): Record<string, MemberHosts> =>
+  Object.fromEntries(
+    Object.entries(replicationGroups).map(([region, id]) => {
+      const { nodes: _, ...hosts } = endpointNames({
+        region,
+        id,
+        tls,
+        ...getClusterLayout(config, { region, id }, layout),
+      });
+      return [region, hosts];
+    }),
+  );
+
+/** Returns the time when the last network fault ended, or undefined if one is still active. */
+const findHealTime = (record: RunRecord, regions: readonly string[]): number | undefined => {
+  const healthyIntervals = findIntervals(record, (trueState) =>
+    regions.every((from) =>
+      regions.every((to) => trueState.reaches(from, to, 'api') && trueState.reaches(from, to, 'replication')),
+    ),
+  );
+  const last = healthyIntervals.at(-1);
+  return last && last.to >= record.truth.endedAt ? last.from : undefined;
+};

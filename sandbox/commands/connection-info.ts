@@ -1,0 +1,174 @@
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
+import { names } from '../../functions/contract/names.ts';
+import type { DatastoreServers, World } from '../world.ts';
+import { cachesWithClients, listRunningClusters } from './backed-up-caches.ts';
+
+/** The connection details of a running sandbox, as printed by `up --json`. */
+export interface SandboxConnectionInfo {
+  readonly endpoint: string;
+  readonly account: string;
+  readonly regions: readonly string[];
+  readonly dns: { readonly host: string; readonly port: number };
+  /** The address of each endpoint, by datastore or cache and then by endpoint name. */
+  readonly redis: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** The datastores and caches with cluster mode enabled. */
+  readonly clusterMode: readonly string[];
+  /** The CA file and the password of each datastore that uses TLS or authentication. */
+  readonly access: Readonly<
+    Record<string, { readonly caFile?: string | undefined; readonly password?: string | undefined }>
+  >;
+  /** The ARN of `failover`, or of `restore` if there is no datastore, by Region. */
+  readonly stateMachines: Readonly<Record<string, string>>;
+  readonly commands: readonly string[];
+}
+
+export const getConnectionInfo = (world: World): SandboxConnectionInfo => {
+  const { endpoint, account, regions, dns, dnsPort } = world;
+  const stateMachines = getStateMachineArns(world, world.datastores.length > 0 ? names.stateMachine : names.restore);
+  const running = [...serversByName(world)];
+  const redis = Object.fromEntries(
+    running.map(([name, all]) => [
+      name,
+      Object.fromEntries(
+        all.flatMap(({ names, port }) => [...names()].map(([host, address]) => [host, `${address}:${port}`])),
+      ),
+    ]),
+  );
+  const access = Object.fromEntries(
+    running.flatMap(([name, [first]]) => {
+      const [caFile, password] = [first?.caFile, first?.clientOptions.password];
+      return (caFile ?? password) ? [[name, { caFile, password }]] : [];
+    }),
+  );
+  return {
+    endpoint,
+    account,
+    regions,
+    redis,
+    clusterMode: running.flatMap(([name, [first]]) => (first?.clusterMode ? name : [])),
+    access,
+    stateMachines,
+    dns: { host: dns.host, port: dnsPort },
+    commands: commandsToTry(world),
+  };
+};
+
+/** A restore adds servers to a cache, and a deletion removes them. */
+const serversByName = (world: World): ReadonlyMap<string, readonly DatastoreServers[]> => {
+  const all = new Map([...world.redis].map(([name, servers]) => [name, [servers]]));
+  for (const [name, cache] of cachesWithClients(world.config)) {
+    const servers = listRunningClusters(world, cache).map((each) => each.servers);
+    if (servers.length > 0) all.set(name, servers);
+    else all.delete(name);
+  }
+  return all;
+};
+
+type SandboxInfo = Pick<World, 'endpoint' | 'config' | 'datastores' | 'stacks'>;
+
+/**
+ * Builds example AWS CLI commands for the first datastore and the first cache under `backups`. Either can be absent.
+ * Pure.
+ */
+export const commandsToTry = (sandbox: SandboxInfo): readonly string[] => [
+  ...datastoreCommands(sandbox),
+  ...backupCommands(sandbox),
+];
+
+const datastoreCommands = (sandbox: SandboxInfo): readonly string[] => {
+  const [first] = sandbox.datastores;
+  if (!first) return [];
+  const { name: datastore, primary, secondaries } = first;
+  const { region } = secondaries[0] ?? primary;
+  const failover = { region, workflow: names.stateMachine };
+  const gameDays = Object.entries(sandbox.config.datastores).flatMap(([name, each]) => {
+    const otherRegion = getGameDayTarget(each);
+    return otherRegion
+      ? startExecutionCommand(sandbox, { region: otherRegion, workflow: names.gameDay }, { datastore: name, soak: 1 })
+      : [];
+  });
+  return [
+    `${awsCommandPrefix(sandbox, region)} elasticache describe-global-replication-groups --show-member-info`,
+    readEndpointCommand(sandbox, region, datastore),
+    startExecutionCommand(sandbox, failover, { datastore, dryRun: true }),
+    startExecutionCommand(sandbox, failover, { datastore, mode: 'switchover' }),
+    ...gameDays.slice(0, 1),
+  ];
+};
+
+/** Commands that back up the first cache in its home Region and dry-run a restore in the other Region. */
+const backupCommands = (sandbox: SandboxInfo): readonly string[] => {
+  const [first] = Object.entries(sandbox.config.backups ?? {});
+  if (!first) return [];
+  const [cache, { home, replicationGroups }] = first;
+  const otherRegion = Object.keys(replicationGroups).find((region) => region !== home) ?? home;
+  return [
+    ...(sandbox.datastores.length === 0 ? [readEndpointCommand(sandbox, home, cache)] : []),
+    startExecutionCommand(sandbox, { region: home, workflow: names.backup }, { cache }),
+    startExecutionCommand(sandbox, { region: otherRegion, workflow: names.restore }, { cache, dryRun: true }),
+  ];
+};
+
+const awsCommandPrefix = ({ endpoint }: SandboxInfo, region: string): string =>
+  `aws --endpoint-url ${endpoint} --region ${region}`;
+
+const readEndpointCommand = (sandbox: SandboxInfo, region: string, name: string): string =>
+  `${awsCommandPrefix(sandbox, region)} ssm get-parameter --name ${names.endpointParameter(name)}`;
+
+const startExecutionCommand = (
+  sandbox: SandboxInfo,
+  { region, workflow }: { region: string; workflow: string },
+  input: object,
+): string =>
+  `${awsCommandPrefix(sandbox, region)} stepfunctions start-execution --state-machine-arn ${getStateMachineArns(sandbox, workflow)[region]} --input '${JSON.stringify(input)}'`;
+
+/** Returns a workflow's state machine ARNs, by Region. */
+const getStateMachineArns = ({ stacks, config }: SandboxInfo, name: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    stacks.flatMap(({ region, resources }) =>
+      resources
+        .filter(
+          ({ type, ref }) =>
+            type === 'AWS::StepFunctions::StateMachine' && ref.endsWith(`:${deploymentNames(config).machine(name)}`),
+        )
+        .map(({ ref }) => [region, ref]),
+    ),
+  );
+
+/** Formats the connection details as text. */
+export const formatConnectionInfo = ({
+  endpoint,
+  account,
+  regions,
+  dns,
+  redis,
+  clusterMode,
+  access,
+  stateMachines,
+  commands,
+}: SandboxConnectionInfo) => [
+  `AWS            ${endpoint}   account ${account}, any credentials`,
+  `Regions        ${regions.join(', ')}`,
+  `DNS            ${dns.host}:${dns.port}`,
+  ...Object.entries(redis).flatMap(([datastore, endpoints]) => [
+    `Redis          ${datastore}${clusterMode.includes(datastore) ? ' in cluster mode' : ''}, port ${Object.values(endpoints)[0]?.split(':')[1]}. Add these lines to /etc/hosts:`,
+    ...Object.entries(endpoints).map(([host, address]) => `${address.replace(/:.*/, '')} ${host}`),
+    ...formatCredentials(access[datastore]),
+  ]),
+  'State machines',
+  ...Object.values(stateMachines).map((arn) => `  ${arn}`),
+  'Try',
+  '  export AWS_ACCESS_KEY_ID=sandbox AWS_SECRET_ACCESS_KEY=sandbox',
+  ...commands.map((command) => `  ${command}`),
+];
+
+const formatCredentials = ({ caFile, password }: SandboxConnectionInfo['access'][string] = {}): readonly string[] => [
+  ...(caFile === undefined
+    ? []
+    : [
+        '  TLS          to trust its CA in Python, Go and Node, run:',
+        `    export SSL_CERT_FILE=${caFile} NODE_EXTRA_CA_CERTS=${caFile}`,
+      ]),
+  ...(password === undefined ? [] : [`  password     ${password}`]),
+];

@@ -1,0 +1,74 @@
+import { terminal } from '../../cli/terminal.ts';
+import type { ActionName } from './actions.ts';
+import { type Command, getConfiguredPort, helpCommand, parse, UsageError } from './command-line.ts';
+import { requestSandboxAction } from './running.ts';
+
+interface Action {
+  readonly action: ActionName;
+  /** The names of its arguments. */
+  readonly takes: readonly string[];
+  readonly summary: string;
+}
+
+/** Creates a command that acts on a running sandbox. */
+const createRemoteCommand = ({ action, takes, summary }: Action): Command => ({
+  arguments: takes.map((name) => `<${name}>`).join(' '),
+  summary,
+  run: async (args) => {
+    const options = { port: { type: 'string' } } as const;
+    const { values, positionals } = parse({ args: [...args], options, allowPositionals: true }, helpCommand);
+    if (positionals.length !== takes.length)
+      throw new UsageError(
+        `${action} expects ${takes.map((name) => `<${name}>`).join(' ') || 'no arguments'}: see ${helpCommand}`,
+      );
+    terminal.print(
+      ...(await requestSandboxAction(action, { args: positionals, port: getConfiguredPort(values.port) })),
+    );
+    return 0;
+  },
+});
+
+/** The commands that act on a running sandbox. */
+export const remoteCommands: Readonly<Record<ActionName, Command>> = {
+  status: createRemoteCommand({
+    action: 'status',
+    takes: [],
+    summary: 'shows the Regions, roles and published endpoints',
+  }),
+  addresses: createRemoteCommand({
+    action: 'addresses',
+    takes: [],
+    summary: 'shows how to connect your clients and the AWS CLI',
+  }),
+  blackout: createRemoteCommand({
+    action: 'blackout',
+    takes: ['region'],
+    summary: 'blocks all traffic to and from the Region',
+  }),
+  heal: createRemoteCommand({
+    action: 'heal',
+    takes: ['region'],
+    summary: 'ends a blackout and restores all its links',
+  }),
+  cut: createRemoteCommand({
+    action: 'cut',
+    takes: ['region', 'region'],
+    summary: 'cuts only the link between two Regions',
+  }),
+  mend: createRemoteCommand({ action: 'mend', takes: ['region', 'region'], summary: 'restores a cut link' }),
+  kill: createRemoteCommand({
+    action: 'kill',
+    takes: ['cache'],
+    summary: 'kills the active cluster of a cache under backups',
+  }),
+  revive: createRemoteCommand({
+    action: 'revive',
+    takes: ['cache'],
+    summary: 'restarts its dead clusters, with no data',
+  }),
+  write: createRemoteCommand({
+    action: 'write',
+    takes: ['cache'],
+    summary: 'writes to it once, as your application would',
+  }),
+};

@@ -1,0 +1,141 @@
+import { fileURLToPath } from 'node:url';
+import { shellWord } from '../../../cli/text.ts';
+import { serviceName } from '../../../functions/contract/ecs-services.ts';
+import { buildApplicationPlan } from '../../application/plan.ts';
+import { Application, type Task } from '../../application.ts';
+import { hasClusterMode } from '../../world/layouts.ts';
+import type { World } from '../../world.ts';
+import { pollUntil } from '../poll-until.ts';
+import { findHostChanges, isRolloutCompletePage, readPublishedHost } from './history.ts';
+import type { ApplicationWrite, ObservedApplication } from './observed.ts';
+
+const program = fileURLToPath(new URL('./program.ts', import.meta.url));
+
+/** Describes, for the report, how `waitForRolloutPages` deviates from AWS. */
+export const earlyRestartNote =
+  'The drill invoked Restart as soon as a rollout finished. In AWS, Restart checks once a minute.';
+
+/** The number of writes that shows that a task is working. */
+const MIN_WRITES = 10;
+
+/** Runs the drill's test program as the ECS services of a datastore or cache, and collects what its tasks report. */
+export class DrillApplication {
+  /** The Regions that have a service. */
+  readonly regions: readonly string[];
+  readonly #world: World;
+  readonly #cache: string;
+  readonly #services: Readonly<Record<string, string>>;
+  readonly #application: Application;
+  readonly #writes = new Map<Task, ApplicationWrite[]>();
+  readonly #problems: string[] = [];
+  #stoppedAt: number | undefined;
+
+  constructor(world: World, cache: string) {
+    const plan = buildApplicationPlan(world.config, { cache });
+    const settings = world.config.datastores[cache] ?? world.config.backups?.[cache];
+    const commandLine = [process.execPath, program].map(shellWord).join(' ');
+    this.#world = world;
+    this.#cache = cache;
+    this.#services = Object.fromEntries(plan.services.map((service) => [service.region, serviceName(service)]));
+    this.regions = Object.keys(this.#services);
+    this.#application = new Application(world, {
+      plan,
+      command: `REDIS_TLS=${settings?.access.tls} REDIS_CLUSTER=${hasClusterMode(settings)} exec ${commandLine}`,
+      onStart: (task) => this.#writes.set(task, []),
+      onLine: (task, line) => this.#read(task, line),
+      onEnd: ({ region }, exitReason) =>
+        exitReason && this.#problems.push(`a task in ${region} exited unexpectedly with ${exitReason}`),
+    });
+  }
+
+  /**
+   * Whether the rollout has completed in each of these Regions, and each task is writing to the host that `from`
+   * publishes.
+   */
+  follows({ from, regions = this.regions }: RolloutTarget): boolean {
+    const host = this.#getPublishedHost(from);
+    const writes = (region: string): boolean => {
+      const task = this.#application.tasks.findLast((each) => each.region === region);
+      return task !== undefined && task.host === host && (this.#writes.get(task)?.length ?? 0) >= MIN_WRITES;
+    };
+    return (
+      this.regions.every((region) => !regions.includes(region) || writes(region)) && this.#application.isSteady(regions)
+    );
+  }
+
+  /**
+   * Waits until the application has picked up the new endpoint and each Region has sent a page about it. Returns false
+   * on timeout.
+   */
+  async waitForRolloutPages({
+    from,
+    regions = this.regions,
+    isOver,
+  }: RolloutTarget & { isOver: () => boolean }): Promise<boolean> {
+    const haveAllPaged = async (): Promise<boolean> => {
+      const pending = this.regions.filter((region) => regions.includes(region) && !this.#hasPaged(region));
+      await Promise.all(pending.map((region) => this.#world.invoke(region, 'Restart', {})));
+      return pending.length === 0;
+    };
+    return (
+      (await pollUntil(() => this.follows({ from, regions }), { isOver })) &&
+      (await pollUntil(haveAllPaged, { isOver, everyMs: 1000 }))
+    );
+  }
+
+  /** Idempotent. */
+  async stop(): Promise<void> {
+    this.#stoppedAt ??= this.#world.clock.now();
+    await this.#application.stop();
+  }
+
+  /** The keys of all acknowledged writes. */
+  keys(): readonly string[] {
+    return [...this.#writes.values()].flatMap((writes) => writes.map(({ key }) => key));
+  }
+
+  /** Returns the input for the checks. Call this after `stop`. */
+  observed({ from, regions = this.regions, leftAt, stored }: FinalState): ObservedApplication {
+    return {
+      cache: this.#cache,
+      services: Object.fromEntries(Object.entries(this.#services).filter(([region]) => regions.includes(region))),
+      host: this.#getPublishedHost(from),
+      tasks: [...this.#writes].map(([{ region, host }, writes]) => ({
+        region,
+        host,
+        writes: writes.map((write) => ({ ...write, isStored: stored.has(write.key) })),
+      })),
+      troubles: this.#problems,
+      entries: [...this.#world.history.entries],
+      leftAt,
+      stoppedAt: this.#stoppedAt ?? this.#world.clock.now(),
+    };
+  }
+
+  #hasPaged(region: string): boolean {
+    const { entries } = this.#world.history;
+    const changedAt = findHostChanges(entries, { cache: this.#cache, region }).at(-1)?.at ?? 0;
+    return entries.some((entry) => entry.region === region && entry.at > changedAt && isRolloutCompletePage(entry));
+  }
+
+  #getPublishedHost(region: string): string | undefined {
+    return readPublishedHost(this.#world, { cache: this.#cache, region });
+  }
+
+  #read(task: Task, line: string): void {
+    const [, key, sentAt, at] = /^(\S+) (\d+) (\d+)$/.exec(line) ?? [];
+    if (key !== undefined) this.#writes.get(task)?.push({ key, sentAt: Number(sentAt), at: Number(at) });
+  }
+}
+
+interface RolloutTarget {
+  /** The Region of the cluster that accepts writes. */
+  readonly from: string;
+  /** The Regions whose services must pick up the new endpoint. @default all */
+  readonly regions?: readonly string[] | undefined;
+}
+
+interface FinalState extends RolloutTarget, Pick<ObservedApplication, 'leftAt'> {
+  /** The keys that exist in that cluster. */
+  readonly stored: Pick<ReadonlySet<string>, 'has'>;
+}

@@ -1,0 +1,34 @@
+import { expect, test } from '@jest/globals';
+import { suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from '../../cli/arguments.ts';
+import { commands } from '../../cli/program.ts';
+import { runGdf } from './run-gdf.ts';
+
+test.each([
+  ['status sessions --json', 'status sessions --json'],
+  ['--profile status -o json history sessions', 'history --profile status -o json sessions'],
+  ['--sandbox --port=1 pause sessions', 'pause --sandbox --port=1 sessions'],
+  ['--port 1 sandbox up', 'sandbox up --port 1'],
+  ['--help status', 'status --help'],
+  ['--version status', '--version'],
+  ['--sandbox -h', '-h'],
+])('gdf %s is interpreted as gdf %s', (typed, read) => {
+  expect(withCommandFirst(typed.split(' '), commands).join(' ')).toBe(read);
+});
+
+test('a common synonym for a command suggests that command, not its opposite', () => {
+  expect(suggestCommandForSynonym('unpause')).toMatch(/Did you mean .*gdf resume\?/);
+  expect(suggestCommandForSynonym('reject')).toContain('gdf approve --decline');
+  expect(suggestCommandForSynonym('statsu')).toBeUndefined();
+});
+
+test('an error repeats only the start of a long argument', () => {
+  const long = 'x'.repeat(100_000);
+  for (const args of [['--reason', long], [`--reason=${long}`]])
+    expect(truncateEchoedArguments(`'${long}' is invalid`, args)).toBe(
+      `'${'x'.repeat(40)}… (100000 characters)' is invalid`,
+    );
+});
+
+test('gdf --version prints the package version', async () => {
+  expect(await runGdf(['--version'])).toEqual({ status: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' });
+});

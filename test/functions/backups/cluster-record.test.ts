@@ -1,0 +1,135 @@
+import { expect, test } from '@jest/globals';
+import { mayHaveExpired, sumShardContents } from '../../../functions/backups/contents.ts';
+import {
+  applyContentsCheck,
+  applyCutover,
+  applyReplacement,
+  hasHadClients,
+  hasMovedClients,
+  toRestoredRecord,
+} from '../../../functions/backups/watch/cluster-record.ts';
+import { type ClusterRecord, withLoss } from '../../../functions/contract/lineage.ts';
+import type { ShardReading } from '../../../functions/contract/touch.ts';
+import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
+import { aDoubt, ago, aRestoration, now } from './a-backup.ts';
+
+const shard = (keys: number | undefined, more: Partial<ShardReading> = {}): ShardReading => ({
+  shard: 'a',
+  role: 'master',
+  offset: { stream: '1', position: 0 },
+  keys,
+  expiring: 0,
+  ...more,
+});
+const restarted = { offset: { stream: '2', position: 0 } };
+const noted = (...read: ShardReading[]) =>
+  applyContentsCheck({ shards: [] }, { read, cache: {}, now: new Date(ago(minuteMs)) }).held;
+const check = (held: ClusterRecord, read: ShardReading[], cache = {}) => applyContentsCheck(held, { read, cache, now });
+const full = noted(shard(900));
+const restored = toRestoredRecord(aRestoration());
+const used = { ...restored, usedAt: ago(0) };
+const loss = { since: ago(hourMs), at: ago(hourMs), isFlush: true };
+
+test.each([
+  ['a flush', shard(900), shard(0), {}, true],
+  ['a restart', shard(900), shard(0, restarted), {}, false],
+  [
+    'a restart of a cache that is flushed intentionally',
+    shard(900),
+    shard(0, restarted),
+    { flushedOnPurpose: true },
+    false,
+  ],
+  ['a flush of sessions', shard(900, { expiring: 900, averageTtlMs: hourMs }), shard(0), {}, true],
+  ['a loss where INFO is forbidden', shard(900, { offset: undefined }), shard(0, { offset: undefined }), {}, false],
+])('%s is paged and recorded', (_, before, after, cache, isFlush) => {
+  expect(check(noted(before), [after], cache)).toMatchObject({
+    lost: { shards: ['a'], isFlush },
+    held: { losses: [{ since: ago(minuteMs), at: ago(0), isFlush }] },
+  });
+});
+
+test('if INFO is denied, a loss is reported without a cause, even if the application flushes the cache', () => {
+  const [before, after] = [shard(900, { offset: undefined }), shard(0, { offset: undefined })];
+  expect(check(noted(before), [after], { flushedOnPurpose: true }).lost).toEqual({
+    shards: ['a'],
+    isFlush: false,
+    isCauseOpen: true,
+  });
+});
+
+test.each([
+  ['expiry', noted(shard(900, { expiring: 890, averageTtlMs: 30_000 })), [shard(10)], {}],
+  ['an intentional flush', full, [shard(0)], { flushedOnPurpose: true }],
+  ['a smaller cluster that a restore has made', { ...full, restored }, [shard(10, restarted)], {}],
+])('%s is not a loss', (_, before, read, cache) => {
+  const { held, lost } = check(before, read, cache);
+  expect([lost, held.losses]).toEqual([undefined, undefined]);
+});
+
+test('a check with an unreadable shard does not page, and keeps the previous shard state', () => {
+  const held = noted(shard(10), shard(900, { shard: 'b' }));
+  expect(check(held, [shard(10), shard(undefined, { shard: 'b' })])).toEqual({ held });
+  expect(sumShardContents([shard(10), shard(undefined)])).toEqual({});
+});
+
+test('the record of an idle cache does not change', () => {
+  expect(check(full, [shard(900)]).held).toEqual(full);
+});
+
+const sessions = (keys: number, averageTtlMs: number) => ({ keys, expiring: keys, averageTtlMs });
+
+test.each([
+  [true, 'most keys had minutes left, and a few have a month', sessions(1000, 3 * dayMs), sessions(100, 30 * dayMs)],
+  [true, 'a replica reports no average', sessions(1000, dayMs), sessions(100, 0)],
+  [false, 'all keys had a month left', sessions(1000, 30 * dayMs), sessions(100, 30 * dayMs)],
+  [false, 'keys without a time to live are gone too', { ...sessions(1000, 1), expiring: 700 }, sessions(100, 1)],
+  [false, 'the earlier keys were not counted', {}, sessions(100, 1)],
+  [false, 'the current keys were not counted', sessions(1000, 1), {}],
+])('an hour of expiry explains the lower key count: %s, if %s', (is, _, before, after) => {
+  expect(mayHaveExpired(before, after, hourMs)).toBe(is);
+});
+
+test("a restored cluster counts as unused until it serves clients, which clears its predecessor's losses", () => {
+  const made = { ...withLoss(full, loss), restored };
+  const { held } = check(made, [shard(10)]);
+  expect([hasHadClients(made), hasHadClients(held), held.restored, held.losses]).toEqual([
+    false,
+    true,
+    used,
+    undefined,
+  ]);
+});
+
+test('a cluster that someone recreates empty has lost its keys, unless clients had left', () => {
+  const lostAfter = (isInUse: boolean) =>
+    check(applyReplacement({ ...full, restored }, { isInUse, isDeleting: true }), [shard(0, restarted)]).lost;
+  expect([lostAfter(true)?.shards, lostAfter(false)]).toEqual([['a'], undefined]);
+  expect(applyReplacement({ ...full, restored }, { isInUse: false, isDeleting: false }).restored).toBe(restored);
+});
+
+const existing = { existing: true, manifest: undefined };
+
+test.each([
+  ['a restore', undefined, {}, { shards: [], restored: used }],
+  ['a later move to a restored cluster', restored, existing, { shards: [], restored: used }],
+  ['a move to a leftover cluster', undefined, existing, { ...full, losses: [] }],
+  ['an accepted move', undefined, { ...existing, accept: true }, { shards: [] }],
+])('%s clears earlier losses', (_, restored, request, after) => {
+  expect(applyCutover({ ...withLoss(full, loss), restored }, { restore: aRestoration(request), now })).toEqual(after);
+});
+
+test('neither a test, nor a held run, nor a second publication moves clients', () => {
+  const publishes = (promotedAt?: string) =>
+    hasMovedClients({
+      restore: aRestoration(existing),
+      published: { record: { ...aDoubt.parameter, promotedAt }, degraded: [] },
+    });
+  expect([publishes(ago(0)), publishes(ago(dayMs)), publishes()]).toEqual([true, false, false]);
+  expect(hasMovedClients({ restore: aRestoration(), published: { held: 'served', degraded: [] } })).toBe(false);
+  expect(toRestoredRecord(aRestoration({ test: true }))).toBeUndefined();
+});
+
+test('a loss is recorded once', () => {
+  expect(withLoss(withLoss(full, loss), loss).losses).toEqual([loss]);
+});
