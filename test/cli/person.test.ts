@@ -8,8 +8,8 @@ test.each([
   ['a shared login prompts for a name', 'root', atATerminal, /^ada$/],
   ['without a terminal, a shared login needs --by', 'root', [], /Add --by/],
 ])('%s', (_, login, flags, expected) => {
-  const program = `import { personBehind } from './cli/operator/person.ts';
-    process.stdout.write(await personBehind('${login}').catch(String));`;
+  const program = `import { promptIfSharedUser } from './cli/operator/person.ts';
+    process.stdout.write(await promptIfSharedUser('${login}').catch(String));`;
   const { stdout } = spawnSync(process.execPath, [...flags, '-e', program], {
     encoding: 'utf8',
     env: { TYPED: 'ada' },

@@ -65,10 +65,10 @@ test.each(['PromoteRegions', '../index', undefined])('a function named %s fails 
 test('an app stages the code once per configuration, together with that configuration', () => {
   const program = `import { App, Stack } from 'aws-cdk-lib';
     import config from './failover.config.ts';
-    import { bundled } from './infra/constructs/function-code.ts';
+    import { createFunctionAsset } from './infra/constructs/function-code.ts';
     const app = new App({ outdir: process.argv[1] });
     for (const [id, name] of ['one', 'two', 'one', 'two'].entries())
-      bundled({ ...config, name }).bind(new Stack(app, 'Stack' + id));`;
+      createFunctionAsset({ ...config, name }).bind(new Stack(app, 'Stack' + id));`;
   const outdir = path.join(at, 'two.out');
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program, outdir], { encoding: 'utf8' });
   expect(stderr.match(/Bundling asset/g)).toHaveLength(2);

@@ -25,7 +25,7 @@ export const moveNotes = (
   const list = cache && hasServices(cache) ? formatServiceList(cache) : undefined;
   if (move.stage === 'offered')
     return list
-      ? [`These ECS services need a restart to pick up the new endpoint, which takes several minutes: ${list}.`]
+      ? [`These ECS services need a restart to pick up the new endpoint, which takes minutes: ${list}.`]
       : [];
   if (move.stage === 'past') return [];
   return [
