@@ -34,7 +34,7 @@ import { version } from './programs.ts';
 export const groups = {
   'In an outage': [status, explain, approve, failover, evacuate, restore, pause],
   'After an outage': [resume, acknowledge, switchover, history, report],
-  'Stay ready': [ready, plan, gameDay, backup, backups],
+  Readiness: [ready, plan, gameDay, backup, backups],
   'Try it': [drill, sandbox, trial],
   'Set up': [init, validate, exportStacks, proxy],
 } as const;

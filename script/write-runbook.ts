@@ -66,7 +66,7 @@ export const alarms: Readonly<Record<string, Advice>> = {
 };
 
 /** The chapter on alarms explains once that they cannot tell who can write, and which command can. */
-const sameForAllAlarms = /Unknown whether clients (of \S+ )?can write\.| (?:To see [^.]*, run|Run): gdf [^.]*\./g;
+const sameForAllAlarms = /Cannot confirm that clients (of \S+ )?can write\.| (?:To see [^.]*, run|Run): gdf [^.]*\./g;
 
 const errorSource = readFileSync(path.join(import.meta.dirname, '../functions/contract/errors.ts'), 'utf8');
 

@@ -52,7 +52,7 @@ export const serviceWarnings = (services: readonly RegionalServiceState[] = []):
  */
 const formatWarning = (each: RegionalServiceState): string =>
   each.state === 'unknown'
-    ? `Unknown whether the ECS services in ${each.region} have the current endpoint: ${withFullStop(each.detail)}`
+    ? `Cannot confirm that the ECS services in ${each.region} have the current endpoint: ${withFullStop(each.detail)}`
     : formatServiceState(each);
 
 /** A hundred services could each have a finding for the `latest` tag. */

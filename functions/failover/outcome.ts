@@ -145,7 +145,7 @@ const buildPromotionOutcome = (state: RunState, base: Base): Outcome => {
     return {
       ...base,
       outcome: 'adopted',
-      reason: `${base.region} was already the primary; it has been published and verified`,
+      reason: `${base.region} was already the primary. Its endpoint has been published and verified`,
     };
   if (run.mode === 'switchover') return buildSwitchoverOutcome(state, base);
   const evidence = assessment?.evidence;

@@ -93,7 +93,11 @@ const separationProgress = (
     return { state: 'pending', detail: `${to} left its Global Datastore, but not because of this run` };
   const writeProblem = findWriteProblem(localMember, touch);
   return writeProblem === undefined
-    ? { state: 'done', detail: `${to} left its Global Datastore and every shard accepts writes`, separated: true }
+    ? {
+        state: 'done',
+        detail: `${to} was removed from the Global Datastore, and every shard accepts writes`,
+        separated: true,
+      }
     : { state: 'pending', detail: writeProblem };
 };
 
@@ -176,7 +180,7 @@ const isUnchanged = (group: CallResult<GroupView>, { from }: Intent): boolean =>
 const describeNoEffect = (calledAt: string): string =>
   `the call at ${formatTime(calledAt)} has had no effect: the Global Datastore has not changed`;
 const describeTimeout = (sinceMs: number, progress: ChangeProgress): string =>
-  withProgress(`${Math.round(sinceMs / 1000)} s after the call:`, progress);
+  withProgress(`${Math.round(sinceMs / 1000)} s after the request,`, progress);
 
 /** Builds a failure message that ends with the progress detail and carries its code. */
 const withProgress = (text: string, progress: ChangeProgress): string =>

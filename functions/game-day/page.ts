@@ -144,5 +144,5 @@ const getNextAction = ({ verdict }: GameDayReport, isHome: boolean): string | un
 export const homeRequest = ({ datastore, home }: GameDayState['day']): PageRequest => ({
   why: 'To fail back to the home Region',
   region: home,
-  input: { datastore, mode: 'switchover', reason: 'home after a game day' },
+  input: { datastore, mode: 'switchover', reason: 'failback after a game day' },
 });

@@ -148,7 +148,7 @@ export const differences = {
   JournalBehind: {
     summary: 'the journal is older than the parameter',
     todo: 'Find out which Region is the primary, and start a run there.',
-    changed: 'Until then, this Region will not promote or publish itself.',
+    changed: 'Until then, this Region cannot promote its cluster or publish its endpoint.',
     blocks: true,
   },
   NotAMember: {

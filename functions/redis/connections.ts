@@ -77,5 +77,5 @@ export const withPartTimeout = async <T>({ network, clock }: ConnectionContext, 
     spentMs += sleepMs;
     waitMs += leftMs() - sleepMs;
   }
-  throw Object.assign(new Error('no response in time'), { name: 'TimeoutError' });
+  throw Object.assign(new Error('request timed out'), { name: 'TimeoutError' });
 };

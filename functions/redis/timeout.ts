@@ -32,7 +32,7 @@ export const within = async <T>(ms: number, what: string, work: Promise<T>): Pro
     const wait = (waitMs: number): void => {
       const leftMs = trackWait(realThread, waitMs);
       if (waitMs > 0) timer = setTimeout(() => wait(leftMs()), waitMs);
-      else reject(Object.assign(new Error(`no response in time (${what})`), { name: 'TimeoutError' }));
+      else reject(Object.assign(new Error(`request timed out (${what})`), { name: 'TimeoutError' }));
     };
     wait(ms);
   });

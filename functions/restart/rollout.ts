@@ -133,5 +133,5 @@ const describeProgress = ({ deployments, desired, hasPauseHook }: ServiceView, r
   const running = (isNew: boolean): number =>
     deployments.filter((each) => isFresh(each, restart) === isNew).reduce((sum, each) => sum + each.running, 0);
   const hook = hasPauseHook ? '. Its PAUSE hook may be waiting for you' : '';
-  return `new tasks: ${running(true)} of ${desired}, old tasks: ${running(false)}${hook}`;
+  return `${running(true)} of ${desired} new tasks running, ${running(false)} old remaining${hook}`;
 };

@@ -88,7 +88,7 @@ export const stateOfRestart = ({ state, stuck, progress, changedAt, at }: Restar
   if (state === 'follows')
     return {
       state,
-      detail: `the last old task had stopped ${formatDuration(Date.parse(at) - Date.parse(changedAt))} after the change`,
+      detail: `all old tasks stopped within ${formatDuration(Date.parse(at) - Date.parse(changedAt))} of the change`,
     };
   if (stuck) return { state: 'stuck', detail: stuck.detail };
   return {

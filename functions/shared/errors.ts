@@ -44,7 +44,7 @@ const sdkTimeoutPattern = /(socket did not establish a connection|request has ex
  */
 export const plainMessage = (message: string): string => (sdkTimeoutPattern.test(message) ? timeoutText : message);
 
-const timeoutText = 'no response in time';
+const timeoutText = 'request timed out';
 
 const networkTexts: Readonly<Record<string, string>> = {
   EAI_AGAIN: 'DNS is not responding',

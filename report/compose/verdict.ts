@@ -58,7 +58,7 @@ const causeLines = (facts: RunFacts): readonly string[] => {
 const holdReasons: Readonly<Record<HoldName, string>> = {
   Unanswered: 'nobody responded to the approval request',
   ApprovalDeclined: 'the failover was declined',
-  PlanChanged: 'the last check stopped it',
+  PlanChanged: 'the final check failed',
   ClaimLost: 'another run took over',
   ClaimRefused: 'another run was in progress',
 };
@@ -80,7 +80,9 @@ const heldVerdict = (
       ...(isApprovalRelated && requests.length > 0
         ? []
         : [toSentence(removePlaceholders(`Reason: ${reasons.join('; ')}`))]),
-      ...(getOutageStart(facts) ? ['This run did not lose any writes. It does not show when the outage ended.'] : []),
+      ...(getOutageStart(facts)
+        ? ['This run did not lose any writes. The report does not show when the outage ended.']
+        : []),
     ],
   };
 };

@@ -19,7 +19,7 @@ const checkClaimTakeovers = (record: RunRecord): readonly Violation[] =>
     // After a repair, `Reconcile` returns the claim to the run that yielded it.
     if (old.owner === `reconcile/${findCausingCall(record, entry)?.detail?.invocation}`) return [];
     if (getOwnerStateAt(record, { region, claim: old, at }) !== 'alive') return [];
-    const what = `at ${formatRunTime(record, at)} ${after.claim.owner} took the claim on ${datastore} in ${region} from ${old.owner}, which was alive and did not yield`;
+    const what = `at ${formatRunTime(record, at)} ${after.claim.owner} took the lock on ${datastore} in ${region} from ${old.owner}, which was still running and could not be preempted`;
     return [toViolation(what, at, [entry])];
   });
 

@@ -48,7 +48,7 @@ const formatHeadline = (report: DrillReport): string => {
   const { lost, tookOver, route53Lost } = report.scene;
   const isDone = report.timeline.some(({ milestone }) => milestone === 'promotion visible');
   if (!isPlanned(report))
-    return `${lost} ${route53Lost ? "and Route 53's control plane were" : 'was'} lost. ${isDone ? tookOver : 'No Region'} took over.`;
+    return `${lost} ${route53Lost ? 'and the Route 53 control plane ' : ''}went down. ${isDone ? tookOver : 'No Region'} took over.`;
   if (!isDone) return `The primary did not move from ${lost}.`;
   const hasFailedBack = report.checks.some(({ check, held }) => check === 'game-day-passed' && held);
   return `The primary moved from ${lost} to ${tookOver}${hasFailedBack ? ' and back again' : ''}.`;
@@ -115,7 +115,7 @@ const readLines = (report: DrillReport): readonly string[] => {
 
 const defaultClientLine = ({ defaultClient: { lost, acknowledged }, checks, scene }: DrillReport): string => {
   const result = `A client with default settings lost ${formatNumber(lost)} of ${formatNumber(acknowledged)} acknowledged writes`;
-  if (checks.some(({ check }) => check === 'proxy-followed')) return `${result}, through the proxy.`;
+  if (checks.some(({ check }) => check === 'proxy-followed')) return `${result} while connected through the proxy.`;
   const advice = scene.clusterMode ? 'A wrapper prevents this: see' : 'The proxy prevents this: add --proxy, or see';
   return lost === 0 ? `${result}.` : `${result}. ${advice} docs/clients.md.`;
 };

@@ -100,7 +100,12 @@ const typo = published(2, west, { primary: `x${hostOf(west)}` });
 const repairs = (by: string): Entry[] => [put(2, west, typo, { by }), put(3, west, old, { before: typo })];
 
 testViolations([
-  ['N10', 'a claim taken from a run at work', [started(1), takes(arn())], 'which was alive and did not yield'],
+  [
+    'N10',
+    'a claim taken from a run at work',
+    [started(1), takes(arn())],
+    'which was still running and could not be preempted',
+  ],
   [
     'N10',
     'a journal that goes back',

@@ -89,18 +89,18 @@ test.each([
     reading({}, notes({ outage })),
   ],
   [/cannot write.*us-east-1 +not responding/s, false, reading(notes({ outage }), lost)],
-  [/Unknown whether clients can write/, false, reading({}, lost)],
+  [/Cannot confirm that clients can write/, false, reading({}, lost)],
   [
-    /Unknown whether clients can write.*who deleted catalog-use1/s,
+    /Cannot confirm that clients can write.*who deleted catalog-use1/s,
     false,
     reading({}, { cluster: answered({ status: 'deleting' }) }),
   ],
   [
-    /Unknown whether clients can write: the caches-unwatched alarm.*WatchCaches log and schedule/s,
+    /Cannot confirm that clients can write: the caches-unwatched alarm.*WatchCaches log and schedule/s,
     false,
     reading({}, { watchAlarm: 'ALARM' }),
   ],
-  [/Unknown whether clients can write: the \S+ alarm/, false, reading({}, unwatchedSince(hourMs))],
+  [/Cannot confirm that clients can write: the \S+ alarm/, false, reading({}, unwatchedSince(hourMs))],
   [/Nothing to do/, true, reading({}, unwatchedSince(minuteMs))],
   [
     /Clients that use \S+ cannot reach the active cluster: the DNS record could not be updated.*RecordNotChanged: .* manually/s,
@@ -108,7 +108,7 @@ test.each([
     reading({}, notes({ differences: ['RecordNotChanged'] })),
   ],
   [
-    /Unknown whether clients can write: a parameter.*Unconfirmed: a parameter/s,
+    /Cannot confirm that clients can write: a parameter.*Unconfirmed: a parameter/s,
     false,
     reading({}, notes({ outage, differences: ['Unconfirmed'] })),
   ],

@@ -66,7 +66,7 @@ const alsoPrimary = {
 
 test.each<[string, Partial<Status>, RegExp]>([
   ['AT RISK', { regions: [reportOf(east), alsoPrimary] }, /b: .* each report themselves as PRIMARY/],
-  ['unknown', { availability: { state: 'unknown', detail: 'why' } }, /b: Unknown whether clients can write: why\./],
+  ['unknown', { availability: { state: 'unknown', detail: 'why' } }, /b: Cannot confirm that clients can write: why\./],
   ['unknown', { datastore, record: dark }, /b: Clients that use \S+ may be unable to reach/],
   ['DOWN', { availability: { state: 'unserved', detail: 'why' } }, /b: Clients cannot write: why\./],
   ['DOWN for some', { availability: { state: 'unserved', detail: 'why', where: west } }, /b: Clients in us-west-2/],
@@ -170,7 +170,7 @@ test('the services in an unmonitored Region take one line for all caches', () =>
   const stateIn = (region: string) => (region === west ? ({ state: 'unknown', detail: 'why' } as const) : {});
   const text = textOf(overviewOf({ datastores: ['a', 'b'].map((name) => withServices(name, stateIn)) }));
   expect(text.match(/.*: why.*/g)).toEqual([
-    'a, b: Unknown whether the ECS services in us-west-2 have the current endpoint: why.',
+    'a, b: Cannot confirm that the ECS services in us-west-2 have the current endpoint: why.',
   ]);
 });
 

@@ -39,7 +39,7 @@ test.each<[string, Partial<RegionalServiceState>, { canSwitchOver?: true }, RegE
   (_, service, subject, todo) => {
     const { line, todo: first, moreTodos } = getHeadline(service, subject);
     expect(line).toMatch(
-      /^The cache accepts writes: a test write passed\. No listed ECS service is known to be using the cache in us-west-2/,
+      /^The cache accepts writes: a test write passed\. Cannot confirm that any configured ECS service is using the cache in us-west-2/,
     );
     expect(first).toMatch(todo);
     expect([first, ...moreTodos]).not.toContain(nothingToDo);

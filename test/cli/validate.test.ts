@@ -80,7 +80,7 @@ test.each([
     const ecsServices = { 'us-east-1': [{ cluster: 'production', service: 'web' }] };
     const config = { ...demo, datastores: { sessions: { ...sessions, network, ecsServices } } };
     const { status, out } = await validate(JSON.stringify(config), '--json');
-    const warning = /^sessions: Moving to us-west-2 may not help any listed ECS service/;
+    const warning = /^sessions: Moving to us-west-2 may not help the configured ECS services/;
     expect([status, JSON.parse(out).warnings.filter((line: string) => warning.test(line)).length]).toEqual([0, count]);
   },
 );

@@ -58,6 +58,6 @@ export const defaultConfiguration: readonly Scenario[] = [
       await stage.people.decline(stage.preferred, 'ann');
       await staysFor(stage, minute);
     },
-    expect: { promotions: 0, pages: ['Unknown whether clients can write', 'Risk of failing over'] },
+    expect: { promotions: 0, pages: ['Cannot confirm that clients can write', 'Risk of failing over'] },
   }),
 ];

@@ -21,7 +21,7 @@ export const news: readonly Scenario[] = [
       stage.caches.kill(stage.primary);
       await stage.advance(5 * second);
       stage.caches.restart(stage.primary);
-      await pagedOnce(stage, 'the cache came back empty', 5 * minute);
+      await pagedOnce(stage, 'the cache restarted with no data', 5 * minute);
     },
     expect: { promotions: 0, pages: ['DATA LOST: sessions in us-east-1'] },
   },
@@ -49,7 +49,7 @@ export const news: readonly Scenario[] = [
       stage.caches.nemesis.kill(cluster);
       stage.caches.nemesis.restart(cluster);
       stage.network.blackout(stage.preferred);
-      await pagedOnce(stage, 'the cache came back empty', 3 * minute);
+      await pagedOnce(stage, 'the cache restarted with no data', 3 * minute);
       await untilPaged(stage, 'catalog in us-east-1: StandbyAway', 12 * minute);
       stage.network.heal(stage.preferred);
       await untilPaged(stage, 'catalog in us-east-1: StandbyAway (us-west-2) resolved', 5 * minute);

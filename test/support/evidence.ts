@@ -21,7 +21,7 @@ export const policy: Policy = {
 /** The detail that the product reports for each source and verdict. */
 const details: Record<Confirmation['by'], Record<Confirmation['verdict'], string>> = {
   ownReach: {
-    down: 'no response in time',
+    down: 'request timed out',
     up: 'the published primary accepts writes',
     unknown: 'this network has not reached the primary in the last day',
   },

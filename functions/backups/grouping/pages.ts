@@ -72,7 +72,7 @@ export const regionResolvedPage = (pair: RegionPair, incident: GroupedIncident):
   kind: 'over',
   caches: Object.keys(incident.outages),
   clients: { state: 'unchecked' },
-  summary: `Resolved: the outage of ${Object.keys(incident.outages).join(', ')}.`,
+  summary: `Resolved: the outage affecting ${Object.keys(incident.outages).join(', ')}.`,
   todo: advice`Check that your applications can write. To see where each cache is now, run: ${gdf('status')}`,
   facts: [],
   ends: [getDedupKey(pair, incident)],

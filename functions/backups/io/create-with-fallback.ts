@@ -16,7 +16,7 @@ export const createClusterWithFallback = async (
     try {
       await clusters.create(order, authToken);
       if (without.length === 0) return undefined;
-      return `${order.replicationGroupId} is being created without ${without.join(' and ')}. Add what is missing manually once the cluster is available. ElastiCache returned ${formatRejections(rejections)}`;
+      return `${order.replicationGroupId} is being created without ${without.join(' and ')}. Add the missing settings manually once the cluster is available. ElastiCache returned ${formatRejections(rejections)}`;
     } catch (error) {
       if (!(error instanceof ClusterRefused) || !mayBeDueToOptionalSettings(error.message)) throw error;
       rejections.push(error);

@@ -88,7 +88,7 @@ const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: LocalCache): P
       region: here,
       about: ['Restore a cache'],
       clients: { state: 'unchecked' },
-      summary: `Resolved: the outage of ${name}.`,
+      summary: `Resolved: the outage affecting ${name}.`,
       facts: [],
       ends: ['ALARM'],
     }),

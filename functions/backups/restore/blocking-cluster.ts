@@ -45,7 +45,8 @@ export const findClusterBlocker = (
     return {
       obstacle: `${id} is being created ${describeOrigin(origin)}, possibly by a colleague. Wait for it to finish, and then check whether you still need ${backup === emptyOrigin ? 'an empty one' : backup}`,
     };
-  if (facts.run?.region === region) return { obstacle: `another restore is working on ${id}. Wait for it to finish` };
+  if (facts.run?.region === region)
+    return { obstacle: `another restore of ${id} is in progress. Wait for it to finish` };
   if (!isPublished) return { obstacle: describeUnusedCluster(cluster, backup, facts) };
   const same = origin === backup && backup !== emptyOrigin ? ', which was restored from this backup' : '';
   const obstacle = `clients already use ${id} in ${region}${same}`;

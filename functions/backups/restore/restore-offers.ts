@@ -169,8 +169,8 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
           {
             ...cutoverRequest(
               asked?.empty
-                ? 'To move clients to the empty cluster, if it is acceptable to lose all their keys'
-                : `To move clients to the restored cluster, if it is acceptable to lose their writes since the backup ${mayStopCaveat}`,
+                ? 'To move clients to the empty cluster, losing all their keys'
+                : `To move clients to the restored cluster, losing their writes since the backup ${mayStopCaveat}`,
             ),
             purpose: 'LeaveWrites',
             condition: 'if',

@@ -15,7 +15,7 @@ export const restartClients = (cache: Cache | undefined): Advice =>
 
 /** A paused Region does not copy the new parameter, so its clients keep using the old primary. */
 export const resumeAdvice = (name: string): Advice =>
-  advice`Automation is paused, so paused Regions will not pick up the new endpoint. To resume it: ${gdfCommand('resume', name)}`;
+  advice`Regions where automation is paused will not pick up the new endpoint. To resume automation: ${gdfCommand('resume', name)}`;
 
 /** The closing facts of a cutover page. They state what the ECS services need without promising a restart. */
 export const moveNotes = (
@@ -24,9 +24,7 @@ export const moveNotes = (
 ): readonly Advice[] => {
   const list = cache && hasServices(cache) ? formatServiceList(cache) : undefined;
   if (move.stage === 'offered')
-    return list
-      ? [`These ECS services need a restart to pick up the new endpoint, which takes minutes: ${list}.`]
-      : [];
+    return list ? [`These ECS services need a restart to pick up the new endpoint, which takes minutes: ${list}.`] : [];
   if (move.stage === 'past') return [];
   return [
     ...(list ? [advice`Listed ECS services: ${list}. To check their status: ${gdfCommand('status', name)}`] : []),

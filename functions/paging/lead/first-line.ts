@@ -46,7 +46,7 @@ const describeCache = (verdict: ObservedAvailability, { groups, serviceCaveat }:
   const { state, where, isDoubtful, isLikelyDown } = verdict;
   const detail = verdict.detail.replace(/\.+$/, '');
   if (state === 'unknown')
-    return `${isLikelyDown ? 'Clients probably cannot write' : 'Unknown whether clients can write'}: ${detail}.`;
+    return `${isLikelyDown ? 'Clients probably cannot write' : 'Cannot confirm that clients can write'}: ${detail}.`;
   if (state === 'unserved')
     return where === undefined
       ? `Clients cannot write: ${detail}.`
@@ -83,7 +83,7 @@ const describeServices = ({ verdict, groups, move, outage, serviceCaveat }: Firs
   if (verdict.state !== 'served' || serviceCaveat !== undefined) return undefined;
   const unresponsive = listRegionsWhereAll(verdict.services, 'isSilent');
   if (unresponsive.length > 0)
-    return `Unknown whether the ECS services in ${unresponsive.join(' and ')} have picked up the new endpoint.`;
+    return `Cannot confirm that the ECS services in ${unresponsive.join(' and ')} have picked up the new endpoint.`;
   if (!groups.some(({ kind, state, why }) => kind === 'services' && state === 'unknown' && !why)) return undefined;
   const servicesNotChecked = 'The listed ECS services were not checked';
   if (move?.stage === 'done')

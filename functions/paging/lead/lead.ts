@@ -113,7 +113,7 @@ const listTasks = (
     isStillPaused(input) ? describeStep({ code: 'FollowGameDay' }) : verdictTask,
     ...todos,
     open.length > 0 &&
-      `Still open: ${open.join(', ')}. Follow the instructions in ${open.length > 1 ? 'their pages' : 'its page'}.`,
+      `Still open: ${open.join(', ')}. See the earlier ${open.length > 1 ? 'pages' : 'page'} for instructions.`,
     isDone && move.isPaused && resumeAdvice(name),
   ].flatMap((each) => each || []);
   const mustCheck = check !== undefined && (isDone || (all.length === 0 && !input.hasReadAll));

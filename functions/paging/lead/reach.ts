@@ -50,8 +50,8 @@ export const serviceWarning = (cache: ReachConfig, query: ReachQuery): string | 
   );
   if (reasons.length === 0 || reasons.includes(undefined)) return undefined;
   return stage === 'offered'
-    ? `Moving to ${to} may not help any listed ECS service: ${reasons.join(', and ')}.`
-    : `No listed ECS service is known to be using the cache in ${to}: ${reasons.join(', and ')}.`;
+    ? `Moving to ${to} may not help the configured ECS services: ${reasons.join(', and ')}.`
+    : `Cannot confirm that any configured ECS service is using the cache in ${to}: ${reasons.join(', and ')}.`;
 };
 
 /** Lists the Regions whose services have running tasks but no declared path to the cluster. */

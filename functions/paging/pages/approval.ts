@@ -135,7 +135,7 @@ const titles: Readonly<Record<ApprovalTerms['action'], (region: string) => strin
 export const describeApprovalDecision = ({ asked: { action, target }, expiresAt }: ApprovalRequest): string =>
   action === 'promote'
     ? `Approve or decline the failover to ${target} by ${formatTime(expiresAt)}.`
-    : `Approve or decline the separation of ${target} from its Global Datastore by ${formatTime(expiresAt)}. It cannot be undone.`;
+    : `Approve or decline separating ${target} from the Global Datastore by ${formatTime(expiresAt)}. It cannot be undone.`;
 
 const buildPromotionFacts = (facts: ApprovalPageInput): Pick<Page, 'facts' | 'details'> => {
   const { decision, evidence } = facts.assessment;

@@ -123,7 +123,7 @@ export const changeHeadline = ({ change }: Evidence): string | undefined => {
   return change?.status === 'modifying' ? 'change in progress' : undefined;
 };
 
-export const repopulateAdvice = 'The cache came back empty. Repopulate it.';
+export const repopulateAdvice = 'The cache restarted with no data. Repopulate it.';
 
 export const ignoreApprovalRequest = 'Ignore any open approval request.';
 

@@ -132,7 +132,7 @@ export const outageEndedPage = (
       `Health checks in ${region} have been passing since ${formatTime(until)}, ${formatDuration(Date.parse(until) - Date.parse(outage))} after the outage was first detected.`,
       ...(moved
         ? [
-            `The latest parameter points to ${moved.to}.`,
+            `The most recently published endpoint is in ${moved.to}.`,
             joined(
               [
                 withStatement('Moved', `The last failover or manual promotion was at ${formatTime(moved.at)}.`),
@@ -173,7 +173,7 @@ export const emptiedPage = (
       ? [`${shards.length} of ${of} shards`, `shard ${shards.join(', ')}`]
       : ['the cache', 'the cache'];
   const gone = `The check at ${formatTime(at)} found that all keys were gone from ${where}.`;
-  const how = isCauseOpen ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'came back empty';
+  const how = isCauseOpen ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'restarted with no data';
   const rollback = backups && buildRollbackAdvice(backups, facts);
   return {
     kind: 'emptied',

@@ -80,7 +80,7 @@ export const helpPage = (facts: HelpPageInput): Page => {
                   input: { datastore, mode: 'switchover' },
                 }
               : {
-                  why: `To publish ${region} ${mustWait ? 'once it is the primary' : 'if it is the primary, or to try again'}`,
+                  why: `${mustWait ? `To publish the endpoint in ${region} once it is the primary` : `To retry, or to publish the endpoint in ${region} if it is already the primary`}`,
                   purpose: 'PointClients',
                   condition: mustWait ? 'once' : 'if',
                   region,
@@ -280,7 +280,7 @@ const describeProgress = (facts: HelpPageInput): Advice[] => {
       `ElastiCache accepted the promotion of ${region} at ${formatTime(state.promotion.calledAt)}.`,
       'The journal has lost its record of that call, so the result is unknown.',
     ];
-  if (!intent) return ['This run did not promote or publish anything.'];
+  if (!intent) return ['This run did not promote a cluster or publish an endpoint.'];
   const { to, calledAt, separateCalledAt, verifiedAt, publishedAt } = intent;
   const [parameters, dns] = state.publication ?? [];
   const unpublished = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not changed';

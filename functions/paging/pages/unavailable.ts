@@ -155,7 +155,7 @@ export const reconcileFailingPage = (facts: ReconcileFailure): Page => {
     todo: describeStepIfAny(nextStep(adviceFacts)),
     move: failoverTarget(adviceFacts) ? getPromotionMove('offered', evidence) : undefined,
     facts: [
-      `Reconcile has been failing since ${formatTime(failure.since)}. Until it recovers, ${region} will not promote or publish anything.`,
+      `Reconcile has been failing since ${formatTime(failure.since)}. Until it recovers, ${region} cannot promote its cluster or update its endpoint.`,
       withFullStop(`${failure.reason}: ${failure.detail}`),
       ...(evidence.roles.here === 'PRIMARY' ? [] : lossLines({ ...evidence, confirmations: [] })),
     ],

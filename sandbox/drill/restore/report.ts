@@ -15,7 +15,7 @@ export const restoreDelays = { snapshot: 5_000, exportSnapshot: 5_000, createClu
 const elasticacheDelays = [
   { what: 'to take a backup', ms: restoreDelays.snapshot },
   { what: 'to export it to S3', ms: restoreDelays.exportSnapshot },
-  { what: 'to create a cluster. AWS takes minutes, and longer for more data', ms: restoreDelays.createCluster },
+  { what: 'to create a cluster (minutes in AWS, or longer for large data sets)', ms: restoreDelays.createCluster },
 ];
 
 export const serverlessCaveat =

@@ -192,7 +192,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['RESTORE:|not moved: nothing was|Decide|--existing', ending({}, checked({}))],
   ['RESTORE:|not moved: why|Decide|^\\nBoth counts.*--existing.*delete-replication-group', ending({}, stays(false))],
   [
-    'RESTORE:|Unknown whether clients can write: why. Clients were not moved|If they cannot, move them|--existing',
+    'RESTORE:|Cannot confirm that clients can write: why. Clients were not moved|If they cannot, move them|--existing',
     ending({}, stays(true)),
   ],
   [
@@ -200,12 +200,12 @@ test.each<[string, Page, cache?: typeof catalog]>([
     ending({ existing: true, needsAccept: true, obstacles: ['o'], servedBy: home }),
   ],
   ['HELP|||--existing --accept', ending({ existing: true, accept: true }, failing('States.Timeout'))],
-  ['RESTORE:|Unknown whether clients can write|Fix the cause|Cause: o.', ending({ obstacles: ['o'] })],
+  ['RESTORE:|Cannot confirm that clients can write|Fix the cause|Cause: o.', ending({ obstacles: ['o'] })],
   ['RESTORE:|catalog.internal cannot reach|to new.host|', ending({ obstacles: ['o'], servedBy: away, dns })],
   ['HELP|catalog.internal cannot reach||', ending({ servedBy: home, dns }, failing('States.Timeout'))],
   ['RESTORE:|accepts writes: .* us-west-2|no action is needed|Cause', ending({ obstacles: ['o'], servedBy: away })],
   [
-    'DRY RUN|Unknown whether|would create .* and move clients to it|Only a restore test can verify',
+    'DRY RUN|Cannot confirm|would create .* and move clients to it|Only a restore test can verify',
     ending({ ...dryRun, backup: 'b', nodeType: 'cache.r7g.large' }),
   ],
   ['DRY RUN|accepts writes: .* us-east-1|would not move clients|gdf restore', ending({ ...dryRun, servedBy: home })],
@@ -214,7 +214,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['DRY RUN||test would create|--test', ending({ ...dryRun, ...tested })],
   ['DRY RUN||would probably fail|anyway', ending({ ...dryRun, obstacles: ['o'], findings: [fault] })],
   ['DRY RUN||would not start|', ending({ ...dryRun, obstacles: ['o', 'p'], findings: [fault] })],
-  ['HELP|Unknown whether clients can write|Fix the cause|To retry', ending({}, failing('States.Timeout'))],
+  ['HELP|Cannot confirm that clients can write|Fix the cause|To retry', ending({}, failing('States.Timeout'))],
   [
     'HELP|When the run began, the cache in us-east-1 accepted writes|has no clients|',
     ending({ servedBy: home }, failing('PublicationFailed')),
@@ -331,7 +331,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 1) }),
   ],
   ['OK||No action is needed|', findingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
-  ['OK|Unknown whether.*responding again|fix the credentials|', cacheUpPage(answering({ isAuthRejected: true }))],
+  ['OK|Cannot confirm.*responding again|fix the credentials|', cacheUpPage(answering({ isAuthRejected: true }))],
   ['OK|accepts writes|No action is needed|points to us-east-1.*DATA LOST', cacheUpPage(seen)],
   ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasUnconfirmed: true })],
   ['OK|catalog.internal cannot reach|to new.host|', cacheUpPage(answering({ dns }))],
@@ -471,7 +471,7 @@ test('the outage page and the dry run both warn if a restore may not help any li
       cacheDownPage({ ...answering({ isRegionUnresponsive }), cache }),
       ending({ ...dryRun, ...inUse(isRegionUnresponsive ? 'unseen' : 'dead') }, {}, cache),
     ].map((page) =>
-      messageOf(page, configOf(cache)).body.includes('Moving to us-west-2 may not help any listed ECS service'),
+      messageOf(page, configOf(cache)).body.includes('Moving to us-west-2 may not help the configured ECS services'),
     );
   expect(warned(listing(home), true)).toEqual([true, true]);
   expect(warned(listing(home), false)).toEqual([false, false]);

@@ -80,7 +80,7 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
   [
     givenUp('Declined'),
     false,
-    /Unknown whether clients can write: no test write.*may be real.*Nothing was promoted. It is unknown whether the caches kept/s,
+    /Cannot confirm that clients can write: no test write.*may be real.*Nothing was promoted. It is unknown whether the caches kept/s,
     true,
   ],
   [givenUp('LimitPassed'), true, /A real failover may be delayed in the same way/, true],

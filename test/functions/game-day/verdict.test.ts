@@ -99,7 +99,7 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
     'the failback has not finished',
     { soak: passed.soak, movedHome: { ...moved, isOver: false, isMoved: false } },
     west,
-    /Unknown whether clients can write: a run may still move the primary to us-east-1/,
+    /Cannot confirm that clients can write: a run may still move the primary to us-east-1/,
   ],
 ])('the game day page reports if %s, and explains how to fail back', (_, parts, primary, clients) => {
   const state = { ...passed, soak: undefined, movedHome: undefined, ...parts };
@@ -132,14 +132,14 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
     'stayed away, and raised an alarm',
     { ...stayed, soak: alarmed },
     west,
-    /Unknown whether clients can write: .*errors is in/,
+    /Cannot confirm that clients can write: .*errors is in/,
     /^Find out/,
   ],
   [
     'stayed away, and lost writes',
     { ...stayed, soak: { ...soak, failed: 2 } },
     west,
-    /Unknown whether clients can write: 2 of 30/,
+    /Cannot confirm that clients can write: 2 of 30/,
     /^Find out/,
   ],
 ])('the page for a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
@@ -193,12 +193,12 @@ test.each<[Partial<GameDayState>, string, RegExp]>([
   [
     { rollouts: { isOver: true, away: followed, home: stuck } },
     'follow the move home',
-    /Unknown whether clients can write: web is stuck/,
+    /Cannot confirm that clients can write: web is stuck/,
   ],
   [
     { movedHome: undefined },
     'follow the move away',
-    /Unknown whether clients can write: the ECS services were not confirmed to have picked up the new endpoint/,
+    /Cannot confirm that clients can write: the ECS services were not confirmed to have picked up the new endpoint/,
   ],
 ])(
   'with ECS services, a game day passes only if they pick up the new endpoint after both moves: %#',

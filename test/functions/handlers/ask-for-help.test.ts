@@ -110,7 +110,7 @@ test('a run whose journal record was lost does not deny that it promoted', async
   };
   const assessment = assessmentOf({ badSince: undefined, confirmations: [confirmation('ownReach', 'up')] });
   await ask(it, { run: aRun(), assessment, promotion, error: { Error: 'PromotionNotCalled' } });
-  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write: .* a promotion may have been requested/);
+  expect(it.pages[0]?.body).toMatch(/^Cannot confirm that clients can write: .* a promotion may have been requested/);
   expect(it.pages[0]?.body).toMatch(
     /\nWait until `gdf status sessions` shows us-west-2 as the primary.*accepted the promotion of us-west-2 at /s,
   );

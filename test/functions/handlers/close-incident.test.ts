@@ -178,7 +178,7 @@ test('a dry run in a primary that did not attempt a write does not report it as 
   const it = stage();
   const assessment = assessmentOf({ roles: { primary: west, here: 'PRIMARY', disagree: [] }, confirmations: [] });
   await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment });
-  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write(?!.*unserved)/s);
+  expect(it.pages[0]?.body).toMatch(/^Cannot confirm that clients can write(?!.*unserved)/s);
 });
 
 test('a dry run is reported and recorded, but does not release a claim', async () => {
@@ -217,7 +217,7 @@ test('a run that lost its claim does not report the outage that it saw before', 
   const it = stage();
   const stopped = { Error: 'ClaimLost', Cause: 'another run took over sessions' };
   await close(it, { run: aRun({ trigger: 'manual' }), assessment: assessmentOf({}), stopped });
-  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write: .*\nThe situation has changed/);
+  expect(it.pages[0]?.body).toMatch(/^Cannot confirm that clients can write: .*\nThe situation has changed/);
 });
 
 test('a run that did not get the claim refers the operator to the active run', async () => {

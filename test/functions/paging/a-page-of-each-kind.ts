@@ -176,7 +176,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         ...asking,
         request: { ...request, asked: { ...request.asked, action: 'separate' } },
         detail:
-          'PromotionTimedOut: 301 s after the call: the primary is us-east-1, and the Global Datastore is modifying',
+          'PromotionTimedOut: 301 s after the request, the primary is us-east-1, and the Global Datastore is modifying',
       }),
     ),
     'a reminder of an open approval request': withIncidentKeys(
@@ -196,7 +196,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     'a failover that could not update DNS': withIncidentKeys(
       'over',
       buildOutcomePage(
-        { ...promoted, degraded: ['the DNS record was not changed: no response in time (States.Timeout)'] },
+        { ...promoted, degraded: ['the DNS record was not changed: request timed out (States.Timeout)'] },
         {},
         {
           dns: { endpoint: endpointOf(west), record: { name: 'sessions.example.internal', state: 'elsewhere' } },
@@ -217,7 +217,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       buildOutcomePage({
         ...promoted,
         outcome: 'separated',
-        reason: 'us-west-2 left its Global Datastore and every shard accepts writes',
+        reason: 'us-west-2 was removed from the Global Datastore, and every shard accepts writes',
       }),
     ),
   },
@@ -227,7 +227,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       buildOutcomePage({
         outcome: 'adopted',
         epoch: promoted.epoch,
-        reason: 'us-west-2 was already the primary; it has been published and verified',
+        reason: 'us-west-2 was already the primary. Its endpoint has been published and verified',
       }),
     ),
   },

@@ -79,7 +79,7 @@ test.each<[AvailabilityVerdict, string]>([
     { state: 'unserved', detail: 'why', where: west },
     'Clients in us-west-2 cannot write: why. Clients in other Regions may still be able to write.',
   ],
-  [{ state: 'unknown', detail: 'why' }, 'Unknown whether clients can write: why.'],
+  [{ state: 'unknown', detail: 'why' }, 'Cannot confirm that clients can write: why.'],
   [{ state: 'unknown', detail: 'why', isLikelyDown: true }, 'Clients probably cannot write: why.'],
   [{ state: 'unchecked' }, 'Write availability was not checked.'],
   [{ state: 'unchecked', detail: 'why' }, 'Write availability was not checked: why.'],
@@ -123,7 +123,7 @@ test.each<[Partial<AvailabilityVerdict>, string]>([
   ],
   [
     { services: [{ region: east, state: 'unknown', isSilent: true }] },
-    'Unknown whether the ECS services in us-east-1 have picked up the new endpoint.',
+    'Cannot confirm that the ECS services in us-east-1 have picked up the new endpoint.',
   ],
 ])('a group gets a sentence if something was found about it: %j', (parts, words) =>
   expect(exceptionsOf(parts)).toBe(words),
@@ -151,7 +151,7 @@ const linesOf = (known: Partial<LeadInput>, of = sessions): string[] => {
 test.each<[string, Partial<LeadInput>, RegExp[]]>([
   ['no task', {}, [/^No action is needed.*gdf status sessions$/]],
   ['a verdict that is not proof', { clients: { state: 'unknown', detail: 'why' } }, [/^First find out/]],
-  ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. Follow the instructions in their pages/]],
+  ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. See the earlier pages for instructions/]],
   ['a move', { move: done }, [/^Restart your applications/, /Terraform/]],
   [
     'a move with its own advice on clients',

@@ -70,7 +70,7 @@ const stuck = subjectOf(
     restart: aRestart({
       stuck: {
         reason: 'Stalled',
-        detail: 'the rollout did not finish within 15 minutes: new tasks: 0 of 2, old tasks: 2',
+        detail: 'the rollout did not finish within 15 minutes: 0 of 2 new tasks running, 2 old remaining',
       },
     }),
   },

@@ -326,12 +326,12 @@ test('after a promotion call, a HELP page does not use older evidence to say tha
       .join();
   expect(first({})).toMatch(/^The cache accepts writes/);
   for (const noted of ['unreadable', called] as const)
-    expect(first({ intent: noted })).toMatch(/^Unknown whether clients can write/);
+    expect(first({ intent: noted })).toMatch(/^Cannot confirm that clients can write/);
 });
 
 test('after a switchover was reverted, the page does not call this Region the primary', () => {
   const { body } = help({ intent: { ...called, verifiedAt: instant(now) }, error: { Error: 'AnotherRegionPromoted' } });
-  expect(body).toMatch(/^Unknown whether clients can write: us-west-2 accepted writes, but another Region is/);
+  expect(body).toMatch(/^Cannot confirm that clients can write: us-west-2 accepted writes, but another Region is/);
 });
 
 test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>([
@@ -341,7 +341,7 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 ])('minutes after its last check, a run does not know who can write: %s', (words, confirmations) => {
   const state = { assessment: assessmentOf(confirmations && { confirmations }) };
   const { body } = help({ state, now: new Date(now + 300_000) });
-  expect(body).toMatch(new RegExp(`^Unknown whether clients can write: ${words}`));
+  expect(body).toMatch(new RegExp(`^Cannot confirm that clients can write: ${words}`));
 });
 
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {

@@ -43,8 +43,8 @@ test.each<[string, ReachConfig, Partial<ReachQuery>]>([
   ],
 ])('no service is known to use the cluster if %s', (why, cache, seen) =>
   expect(warnings(cache, seen)).toEqual([
-    `No listed ECS service is known to be using the cache in us-west-2: ${why}.`,
-    `Moving to us-west-2 may not help any listed ECS service: ${why}.`,
+    `Cannot confirm that any configured ECS service is using the cache in us-west-2: ${why}.`,
+    `Moving to us-west-2 may not help the configured ECS services: ${why}.`,
   ]),
 );
 

@@ -88,11 +88,7 @@ test.each<Row>([
     settled(['NoStandby'], ['RunAtWork']),
     { todo: 'Still open: RunAtWork. Follow the instructions in its' },
   ],
-  [
-    'its end, alongside two',
-    settled(['NoStandby'], ['RunAtWork', 'ManyShards']),
-    { has: 'the instructions in their pages' },
-  ],
+  ['its end, alongside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'See the earlier pages' }],
   ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { todo: forDns }],
   ['the end of an error', settled(['AccessDenied']), { has: 'Reconcile has recovered' }],
   [
@@ -111,7 +107,7 @@ test.each<Row>([
   [
     'an emptied cache',
     over({ emptied: 'the cache' }),
-    { subject: /^OK: .* but the cache is empty$/, todo: 'The cache came back empty. Repopulate it' },
+    { subject: /^OK: .* but the cache is empty$/, todo: 'The cache restarted with no data. Repopulate it' },
   ],
   [
     'the same, with DNS elsewhere',

@@ -45,7 +45,7 @@ test.each([
 test.each<[reach: string, what: string, error: unknown]>([
   ['unreachable', 'no connection', coded('ECONNREFUSED')],
   ['unreachable', 'a bad certificate', coded('CERT_HAS_EXPIRED')],
-  ['unreachable', 'no response in time', { name: 'TimeoutError' }],
+  ['unreachable', 'request timed out', { name: 'TimeoutError' }],
   ['unreachable', 'a connection that ended', new Error('Connection is closed.')],
   ['unreachable', 'no address responds', new AggregateError([coded('ECONNREFUSED'), coded('ETIMEDOUT')])],
   ['unknown', 'one address failed for another reason', new AggregateError([coded('ECONNREFUSED'), coded('EMFILE')])],

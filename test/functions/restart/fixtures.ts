@@ -11,7 +11,7 @@ export const at = (seconds: number) => instant(now + seconds * 1000);
 export const web = { cluster: 'production', service: 'web', caches: ['sessions'] } as const;
 
 export const answer = <T>(value: T) => ({ outcome: 'answered', value }) as const;
-export const noAnswer = { outcome: 'dark', detail: 'no response in time' } as const;
+export const noAnswer = { outcome: 'dark', detail: 'request timed out' } as const;
 
 export const aRestart = (parts: Partial<Restart> = {}): Restart => ({
   caches: ['sessions'],

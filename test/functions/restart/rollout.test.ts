@@ -43,7 +43,7 @@ test.each<[string, DeploymentView[], number, string]>([
 test('a stuck rollout stays rolling, with its progress and the reason of ECS', () =>
   expect(look([deployed(0, { rollout: 'FAILED', rolloutReason: 'tasks failed', running: 1 }), old], 60)).toMatchObject({
     state: 'rolling',
-    progress: 'new tasks: 1 of 2, old tasks: 2',
+    progress: '1 of 2 new tasks running, 2 old remaining',
     stuck: { detail: 'the deployment has failed (tasks failed)' },
   }));
 
@@ -122,7 +122,7 @@ test('a service that loses the host later is stuck, and follows only when no tas
     9060,
     [],
   );
-  expect([verdictOf(repaired), repaired.progress]).toEqual(['rolling', 'new tasks: 1 of 2, old tasks: 2']);
+  expect([verdictOf(repaired), repaired.progress]).toEqual(['rolling', '1 of 2 new tasks running, 2 old remaining']);
   // The report of the move keeps its time.
   expect(again(repaired, [deployed(9000)], 9200, [])).toEqual(followed);
 });

@@ -28,7 +28,7 @@ test.each<[string, CallResult<RestartRecord | undefined>]>([
   ['is restarting: half way', noted(west, { progress: 'half way' })],
   ['is stuck: why', noted(west, { stuck: { reason: 'Stalled', detail: 'why' } })],
   [
-    'has the new endpoint: the last old task had stopped 200 s after the change',
+    'has the new endpoint: all old tasks stopped within 200 s of the change',
     noted(west, { state: 'follows', at: at(200) }),
   ],
   ['is in an unknown state: Restart has not run in that Region recently', noted(west, { state: 'follows' }, at(-1))],

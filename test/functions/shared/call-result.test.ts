@@ -8,7 +8,7 @@ const coded = (code: string) => Object.assign(new Error('any'), { code });
 const status = (httpStatusCode: unknown, name = 'AnyFault') => ({ name, $metadata: { httpStatusCode } });
 
 test.each<[FailureKind, string, unknown]>([
-  ['dark', 'no response in time', { name: 'TimeoutError', $metadata: { attempts: 1 } }],
+  ['dark', 'request timed out', { name: 'TimeoutError', $metadata: { attempts: 1 } }],
   ['dark', 'no connection', coded('ECONNREFUSED')],
   ['dark', 'no name', coded('ENOTFOUND')],
   ['dark', 'no TLS', coded('ERR_TLS_CERT_ALTNAME_INVALID')],
@@ -42,7 +42,7 @@ test.each<[detail: string, thrown: unknown]>([
   ['Odd: 3', { name: 'Odd', message: 3 }],
   ['no message', { message: '' }],
   ['the connection was refused (10.2.0.11:6379)', new Error('connect ECONNREFUSED 10.2.0.11:6379')],
-  ['no response in time', new Error('the request socket did not establish a connection')],
+  ['request timed out', new Error('the request socket did not establish a connection')],
   ['null', null],
   ['x'.repeat(300), 'x'.repeat(400)],
   ['x'.repeat(300), new Error('x'.repeat(400))],

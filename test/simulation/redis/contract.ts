@@ -214,7 +214,7 @@ export const testContract = (open: () => Promise<ContractStage>): void => {
     const { node, openOne } = await held();
     stage.freeze('sessions-use1-001');
     const said = await stage.done(Promise.all([outcomeOf(node.call('SET', 'late', 'yes')), outcomeOf(openOne())]));
-    expect(said).toEqual(['SET', 'PING'].map((word) => `TimeoutError: no response in time (${word})`));
+    expect(said).toEqual(['SET', 'PING'].map((word) => `TimeoutError: request timed out (${word})`));
     node.close();
     stage.thaw('sessions-use1-001');
     await arrives(westHost, 'late', 'yes');

@@ -193,7 +193,7 @@ test('after a separation, the page lists the remaining steps, even if the DNS re
 });
 
 test.each([
-  [3, 7, 'The cache came back empty. Repopulate it'],
+  [3, 7, 'The cache restarted with no data. Repopulate it'],
   [500, 7, 'No action is needed'],
   [3, 0, 'No action is needed'],
 ])(
