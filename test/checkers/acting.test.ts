@@ -112,7 +112,7 @@ testViolations([
     [incident(5, { epoch: epoch(3, east) }, { before: { epoch: epoch(3) } })],
     'went back',
   ],
-  ['N10', 'a claim taken from Reconcile at work', passesOn('another'), 'which was alive'],
+  ['N10', 'a claim taken from Reconcile at work', passesOn('another'), 'which was still running'],
   ['N10', 'two intents with one epoch', [writes(1, 'sessions-1'), writes(2, 'sessions-2')], 'was accepted twice'],
   ['N10', 'an execution that starts twice', [started(1), started(2)], 'sessions-1 was started twice'],
   ['N10', 'a Region that is not preferred', [elsewhere], 'us-west-2 has a higher preference'],

@@ -185,7 +185,11 @@ test.each([
       regions: [report, reportOf(west)],
       availability: { state: 'unserved', detail: 'why' },
     });
-    expect(textOf(overviewOf({ datastores: [down('a'), down('b')] })).includes('No listed ECS service')).toBe(isSaid);
+    expect(
+      textOf(overviewOf({ datastores: [down('a'), down('b')] })).includes(
+        'Cannot confirm that any configured ECS service',
+      ),
+    ).toBe(isSaid);
   },
 );
 

@@ -117,7 +117,7 @@ test('gdf status shows later changes to a service that had picked up the new end
     expect(await status(3)).toMatchObject(
       saying(
         0,
-        /^sessions +The cache accepts writes: [^.]+\. No listed ECS service is known .*\n.*scale it up in us-west-2/,
+        /^sessions +The cache accepts writes: [^.]+\. Cannot confirm that any configured ECS service .*\n.*scale it up in us-west-2/,
       ),
     );
   }));

@@ -9,7 +9,7 @@ export const restoreSummary = (report: RestoreDrillReport): readonly Line[] => {
   const { lost, restoreMs, ownMs, measured, checks, simulated, incident, application } = report;
   return [
     '',
-    `${lost === undefined ? '' : `${lost} was lost. `}${incident.verdict.headline}.`,
+    `${lost === undefined ? '' : `${lost} went down. `}${incident.verdict.headline}.`,
     timedLine(restoreMs, 'from the request to the end of the run'),
     timedLine(ownMs, 'excluding the time that ElastiCache spent creating and loading the cluster'),
     ...(measured

@@ -51,7 +51,7 @@ const caveatsOf = (said: ComposedPage | Lead) => {
   const texts = [said.line, ...('facts' in said ? said.facts : said.warnings)];
   return {
     needsPath: stated('NeedsPath', texts).length > 0,
-    helpsNoService: texts.some((each) => /(no|not help any) listed ECS service/i.test(printed(each))),
+    helpsNoService: texts.some((each) => /(confirm that any|not help the) configured ECS service/.test(printed(each))),
   };
 };
 

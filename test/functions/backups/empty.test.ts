@@ -169,7 +169,7 @@ test.each<[string, RestoreState]>([
 test('the page for an empty cluster without clients offers a cutover that will not be blocked', () => {
   const restore = emptyRun({ servedBy: home, ...inUse('served'), notes: [...planned({}).notes] });
   const { requests } = pageOf({ restore, published: { held: 'a test write to us-east-1 succeeded', degraded: [] } });
-  const why = expect.stringMatching(/lose all their keys/);
+  const why = expect.stringMatching(/losing all their keys/);
   expect(requests).toMatchObject([{ why, input: { existing: true, accept: true } }]);
 });
 

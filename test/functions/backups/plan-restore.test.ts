@@ -64,7 +64,7 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['^(?!.*existing).*delete it first', { ...cluster('available', 'another'), copyOf: 'sessions' }],
   ['^(?!.*delete).*Some clients may be using it', { ...cluster('available'), mayHaveClients: true }],
   ['in progress in us-east-1', { run: { ...aRun, region: home } }],
-  ['another restore is working on', { ...cluster('available', 'another'), run: aRun }],
+  ['another restore of \\S+ is in progress', { ...cluster('available', 'another'), run: aRun }],
   ['there is no cluster', asking({ existing: true })],
   ['Wait until it is available', { ...asking({ existing: true }), ...cluster('creating') }],
   ['no complete backup', { found: [] }],

@@ -76,7 +76,7 @@ test('AskForHelp writes its record, and then fails if it could neither send a pa
 test.each<[says: string, what: string, happen: (it: Stage) => unknown]>([
   ['Promotion of us-west-2: the call at', 'the run recorded its call', (it) => afterCall(it)],
   [
-    'This run did not promote or publish anything',
+    'This run did not promote a cluster or publish an endpoint',
     'the recorded call belongs to another run',
     (it) => afterCall(it, { owner: arnOf('other') }),
   ],

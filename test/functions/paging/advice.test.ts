@@ -69,7 +69,7 @@ test.each(failures)('the page for a failed run offers only what helps if %s', (_
 
 test('no second promotion is offered while ElastiCache works on the first', () => {
   const { requests, commands } = help('PromotionTimedOut', { state: { promotion } });
-  expect(requests).toMatchObject([{ why: 'To publish us-west-2 once it is the primary' }]);
+  expect(requests).toMatchObject([{ why: 'To publish the endpoint in us-west-2 once it is the primary' }]);
   expect(commands?.slice(1)).toMatchObject([{ command: 'separate' }]);
 });
 

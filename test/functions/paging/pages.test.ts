@@ -300,7 +300,7 @@ const failed = { failed: { Error: 'Superseded' } };
 const changed = { outcome: 'changed' as const };
 const half = { intent: called, state: { publication: [failed, changed] } } satisfies Parameters<typeof help>[0];
 test.each<[done: RegExp, parts: Parameters<typeof help>[0]]>([
-  [/did not promote or publish anything/, {}],
+  [/did not promote a cluster or publish an endpoint/, {}],
   [/journal cannot be read/, { intent: 'unreadable' }],
   [/Promotion of us-west-2.*epoch 2 .*\n.*none has passed.*\n.*not changed.*\n.*not changed/, { intent: called }],
   [/was already the primary/, { intent: { ...called, kind: 'adopt' } }],

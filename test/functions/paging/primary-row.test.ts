@@ -67,7 +67,7 @@ test.each<[string, Partial<Seen>, object]>([
   [
     'no endpoint is published here',
     { published: parameters(answer(undefined), old), availability: undefined },
-    { primary: 'unknown', epoch: 'unknown', clients: expect.stringContaining('Unknown whether') },
+    { primary: 'unknown', epoch: 'unknown', clients: expect.stringContaining('Cannot confirm') },
   ],
 ])('a row is flagged if %s', (_, parts, row) => {
   expect(rowWith(parts)).toMatchObject({ state: 'ATTENTION', ...row });

@@ -86,7 +86,7 @@ test.each<Row>([
   [
     'its end, alongside another',
     settled(['NoStandby'], ['RunAtWork']),
-    { todo: 'Still open: RunAtWork. Follow the instructions in its' },
+    { todo: 'Still open: RunAtWork. See the earlier page' },
   ],
   ['its end, alongside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'See the earlier pages' }],
   ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { todo: forDns }],
@@ -112,7 +112,7 @@ test.each<Row>([
   [
     'the same, with DNS elsewhere',
     over({ emptied: 'the cache', availability: stranded }),
-    { todo: 'The cache came back empty', has: forDns },
+    { todo: 'The cache restarted with no data', has: forDns },
   ],
   ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients off', has: '2. Create a new Global' }],
   [
