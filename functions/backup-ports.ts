@@ -58,8 +58,8 @@ export interface ClusterView {
 export interface Snapshots {
   readonly read: (name: string) => Promise<SnapshotView | undefined>;
   /**
-   * Starts a snapshot of a cluster, by default from a replica if there is one. Starting the same name again counts as
-   * success. While the cluster is busy, nothing starts and the caller must retry.
+   * Starts a snapshot of a cluster, by default from a replica if there is one. Repeating the call with the same name
+   * succeeds. If the cluster is busy, no snapshot starts and the caller must retry.
    */
   readonly take: (name: string, replicationGroupId: string, role?: 'primary' | 'replica') => Promise<void>;
   /**
@@ -106,7 +106,10 @@ export interface Prerequisites {
 export interface Objects {
   /** Lists all objects with this prefix, sorted by key. */
   readonly list: (bucket: string, prefix: string, region?: Region) => Promise<readonly ObjectView[]>;
-  /** Returns undefined for a file that is too large to be ours. Such a file is treated as unparsable. */
+  /**
+   * Returns undefined if the file is too large for the orchestrator to have written it. Such a file is treated as
+   * unparsable.
+   */
   readonly read: (bucket: string, key: string, region?: Region) => Promise<string | undefined>;
   readonly write: (bucket: string, key: string, text: string) => Promise<void>;
   readonly remove: (bucket: string, key: string) => Promise<void>;

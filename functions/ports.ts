@@ -44,15 +44,15 @@ export interface Topology {
   readonly readMember: (region: Region, replicationGroupId: string) => Promise<CallResult<MemberView>>;
   /**
    * Calls this Region's ElastiCache API to make the local member the primary. One attempt, with a 20 s timeout. The API
-   * has no idempotency token, so unless ElastiCache rejected the call, an error leaves the outcome unknown and the
-   * outcome must be read back.
+   * has no idempotency token. After any error other than an explicit rejection, the outcome is unknown, so the caller
+   * must check the state.
    */
   readonly promote: (target: { globalReplicationGroupId: string; replicationGroupId: string }) => Promise<void>;
 }
 
 /**
- * The requirements that a cluster places on its clients and replicas. Only the readiness checks read them. Each call
- * rejects if AWS rejects it.
+ * The cluster settings that affect clients and replicas. Only the readiness checks read them. Each call rejects if AWS
+ * returns an error.
  */
 export interface ClusterSettings {
   /** Reads a member's cluster. Undefined if its Region does not respond. */
@@ -67,8 +67,8 @@ export interface ClusterSettings {
 export interface Separation {
   /**
    * Calls this Region's ElastiCache API to remove the local member from its Global Datastore. This cannot be undone.
-   * One attempt, with a 20 s timeout. Unless ElastiCache rejected the call, an error leaves the outcome unknown and the
-   * outcome must be read back.
+   * One attempt, with a 20 s timeout. After any error other than an explicit rejection, the outcome is unknown, so the
+   * caller must check the state.
    */
   readonly separate: (member: { globalReplicationGroupId: string; replicationGroupId: string }) => Promise<void>;
 }
@@ -112,8 +112,8 @@ export interface Executions {
 /** The runs that are waiting for approval. */
 export interface ApprovalRequests {
   /**
-   * Reads a run's state at the time of its approval request, and the task token for the answer. Undefined if the run is
-   * not waiting for approval.
+   * Reads a run's state at the time of its approval request, and the task token for the response. Undefined if the run
+   * is not waiting for approval.
    */
   readonly read: (arn: string) => Promise<{ readonly state: unknown; readonly token: string } | undefined>;
   /** Rejects if the token has already been used or has expired. */
@@ -166,7 +166,7 @@ export interface Records {
 
 /** The `dns.takeover` flags in this Region's S3 bucket. Each is named after its datastore. */
 export interface Flags {
-  /** Returns the time at which the flag was last written, or undefined if it is not raised. One attempt. */
+  /** Returns the time at which the flag was last written, or undefined if it is not set. One attempt. */
   readonly read: (flag: string) => Promise<Date | undefined>;
   readonly raise: (flag: string) => Promise<void>;
   readonly remove: (flag: string) => Promise<void>;
@@ -174,7 +174,7 @@ export interface Flags {
 
 /** Calls to the other Lambda functions. */
 export interface Functions {
-  /** Invokes `TouchCache` in this Region or, if given, in the Region `there`. */
+  /** Invokes `TouchCache` in the given Region, which defaults to this Region. */
   readonly touch: (datastore: DatastoreName, request: TouchRequest, there?: Region) => Promise<TouchResponse>;
   readonly witness: (request: WitnessRequest) => Promise<WitnessResponse>;
   /** Invokes `FenceCache` in a Region, to pause writes to the cache there or to look for a fence's marker. */
@@ -230,7 +230,7 @@ export interface Secrets {
     cluster?: string,
   ) => Promise<Credentials | undefined>;
   /**
-   * Returns the cached result of the last `credentials` call for a secret, while it is recent. Only available to the
+   * Returns the cached result of the last `credentials` call for a secret, if it has not expired. Only available to the
    * periodic checks.
    */
   readonly kept?: (datastore: DatastoreName) => Credentials | undefined;
@@ -239,11 +239,11 @@ export interface Secrets {
 /** Sends pages to operators through SNS. */
 export interface Pager {
   /**
-   * Sends a page to every topic. Rejects unless it was accepted by a topic that reaches the operators who need it.
-   * Returns `NotPaged` if the pager topic rejected a page that should open an incident.
+   * Sends a page to every topic. Rejects unless the page was published to at least one topic that reaches its intended
+   * recipients. Returns `NotPaged` if the pager topic rejected a page that should open an incident.
    */
   readonly page: (page: Page) => Promise<'NotPaged' | undefined>;
-  /** Sends only the pager's part of a page that operators do not need to read. */
+  /** Resolves the pager incident without notifying operators. */
   readonly resolve: (page: Page) => Promise<void>;
   /** Sends a page like `page`, and returns the result for each topic. */
   readonly test: (page: Page) => Promise<readonly { channel: Channel; failure: string | undefined }[]>;
@@ -272,26 +272,26 @@ export interface Bus {
  */
 export interface Journal {
   readonly readIncident: (datastore: DatastoreName) => Promise<Incident>;
-  /**
-   * Takes a free claim, renews the owner's claim, or takes over the claim `from` if it has not changed since it was
-   * read.
-   */
+  /** Acquires the lock if it is free, renews it for its owner, or takes it over if it still matches `from`. */
   readonly claim: (
     datastore: DatastoreName,
     change: { readonly claim: Claim; readonly from: Claim | undefined },
   ) => Promise<boolean>;
-  /** Sets whether the owner's claim is yielding. A yielding claim gives way to a run that would promote. */
+  /**
+   * Sets whether the owner's lock can be preempted. A preemptible lock can be taken over by a run that is about to
+   * promote.
+   */
   readonly setYielding: (datastore: DatastoreName, owner: string, yielding: boolean) => Promise<boolean>;
-  /** Records on the owner's claim that its approval request is obsolete, because the outage has ended. */
+  /** Marks the lock owner's approval request as obsolete because the outage has ended. */
   readonly recordObsoleteRequest: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
   readonly release: (datastore: DatastoreName, owner: string) => Promise<boolean>;
   /**
-   * Accepts the intent's epoch and stores the intent in one conditional write. `intent.owner` must hold the claim, and
+   * Accepts the intent's epoch and stores the intent in one conditional write. `intent.owner` must hold the lock, and
    * the epoch must be higher than every epoch in this journal. If `approval` is given, that exact request must still be
    * open, and this write consumes it.
    */
   readonly accept: (datastore: DatastoreName, intent: Intent, approval?: ApprovalRequest) => Promise<boolean>;
-  /** Stores an approval request, replacing any earlier one, and marks its owner's claim as yielding. */
+  /** Stores an approval request, replacing any earlier one, and marks its owner's lock as preemptible. */
   readonly ask: (datastore: DatastoreName, request: ApprovalRequest) => Promise<boolean>;
   /** Makes the request from `owner` expire at the given time, unless it has already expired. */
   readonly withdraw: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
@@ -299,7 +299,7 @@ export interface Journal {
   readonly recordDecline: (datastore: DatastoreName, owner: string, declinedAt: string) => Promise<boolean>;
   /**
    * Records that the separation call is about to be sent and consumes the approved request, in one conditional write.
-   * The intent must have exactly this epoch and no earlier separation call. The request's owner must hold the claim and
+   * The intent must have exactly this epoch and no earlier separation call. The request's owner must hold the lock and
    * own the intent.
    */
   readonly recordSeparation: (
@@ -322,9 +322,7 @@ export interface Journal {
   /** Replaces the record of a game day pause, unless the stored pause is more recent. */
   readonly recordPause: (datastore: DatastoreName, pause: GameDayPause) => Promise<void>;
   readonly readProbe: (datastore: DatastoreName) => Promise<ProbeMemory | undefined>;
-  /**
-   * Replaces `before`, which the caller has read. Nothing is written if another check has replaced it in the meantime.
-   */
+  /** Replaces the state that the caller read. Nothing is written if another check has replaced it in the meantime. */
   readonly writeProbe: (memory: ProbeMemory, before: ProbeMemory | undefined) => Promise<void>;
   /** Reads the `host:port` that ElastiCache last reported for a Region's cluster. */
   readonly readAddress: (datastore: DatastoreName, region: Region) => Promise<string | undefined>;
@@ -334,8 +332,8 @@ export interface Journal {
   /** Stores human-readable text, such as the outcome of a run. The text expires after 90 days. */
   readonly note: (datastore: DatastoreName, key: string, text: string) => Promise<void>;
   /**
-   * Like `note`, but the text never expires. Step Functions deletes an execution after 90 days, but operators need the
-   * last failover for longer.
+   * Like `note`, but the text never expires. Step Functions deletes executions after 90 days, but operators need the
+   * record of the last failover for longer.
    */
   readonly keep: (datastore: DatastoreName, key: string, text: string) => Promise<void>;
   readonly readNote: (datastore: DatastoreName, key: string) => Promise<string | undefined>;

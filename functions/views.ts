@@ -2,7 +2,7 @@
 
 /**
  * The result of one remote call. `dark`: unreachable, because of a DNS, connection or TLS failure, a timeout or a 5xx.
- * `refused`: a 4xx, which proves that the service is alive. `unknown`: the failure proves nothing.
+ * `refused`: a 4xx, which proves that the service is responding. `unknown`: the failure proves nothing.
  */
 export type CallResult<T> =
   | { readonly outcome: 'answered'; readonly value: T }

@@ -3,8 +3,8 @@ import type { Availability } from '../health/availability.ts';
 import type { Facts } from './facts.ts';
 
 /**
- * Builds the facts for a page that has no current evidence. `separated` is the Region that the run published as a
- * standalone cluster. Pure.
+ * Builds the facts for a page that has no current evidence. `separated` is the Region whose standalone cluster the run
+ * published. Pure.
  */
 export const factsFromAvailability = (availability: Availability, separated: Region | undefined): Facts => ({
   availability,

@@ -38,7 +38,7 @@ export interface Facts {
   readonly successor: Region | undefined;
   /** The Regions report different primaries. */
   readonly isContested: boolean;
-  /** The primary Region, if it is responding but the parameters still point to a secondary. */
+  /** The primary Region, if it is responding but the parameters still point to a secondary's endpoint. */
   readonly unpublished: Region | undefined;
 
   /** The Regions in which a run is waiting for approval. */
@@ -53,7 +53,8 @@ export interface Facts {
   readonly caveat: Caveat | undefined;
 
   /**
-   * Set by gdf. `nothing`: the datastore is not deployed in any Region. `unpublished`: no Region has published it yet.
+   * Set by gdf. `nothing`: the datastore is not deployed in any Region. `unpublished`: no Region has published its
+   * endpoint yet.
    */
   readonly deployed: 'nothing' | 'unpublished' | undefined;
   /** Set by gdf: the Regions and services that it could not read. */

@@ -94,7 +94,7 @@ const adviseWhenSeparated = ({ separated: region, availability }: Facts): Step |
   return adviseOnCapacity(availability) ?? { code, region };
 };
 
-/** Stopping writes that will be discarded takes priority over anything that can be repaired later. */
+/** Stopping writes that will be discarded is more urgent than any problem that can be fixed later. */
 const protectWrites = ({ problem, successor }: Facts): Step | undefined => {
   if (problem && getProblemDefinition(problem).afterLoss) return { code: 'Correct', ...problem };
   return successor === undefined ? undefined : { code: 'KeepWritersAway', region: successor };

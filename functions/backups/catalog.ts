@@ -69,7 +69,7 @@ export const getConfiguredClusterId = ({ replicationGroups }: BackedUpCache, reg
 
 /**
  * Whether a host is the ElastiCache endpoint of one of a cache's configured clusters. The ID is the first DNS label, or
- * follows `master` or `clustercfg`, so this works without calling a lost Region.
+ * follows `master` or `clustercfg`, so this works even if the cluster's Region is down.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
  */
 export const isCacheHost = (cache: WithClusters, host: string): boolean =>

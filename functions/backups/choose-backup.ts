@@ -46,8 +46,9 @@ export const isComplete = (backup: FoundBackup): backup is CompleteBackup =>
 const newestFirst = (a: FoundBackup, b: FoundBackup): number => b.at - a.at;
 
 /**
- * Marks backups as suspect if a cluster created them after its clients had left. A partitioned Region does not learn of
- * the cutover, so its stale data would otherwise become the latest backup. `inUse` is the published parameter.
+ * Marks backups as suspect if they were taken from a cluster that clients had already left. A partitioned Region does
+ * not detect the cutover, so its stale data would otherwise become the latest backup. `inUse` is the published
+ * parameter.
  */
 export const markAbandonedClusterBackups = (
   found: readonly FoundBackup[],
@@ -135,8 +136,8 @@ const describeUnusable = (found: readonly FoundBackup[]): string =>
     .join('; ');
 
 /**
- * If all nodes fail, they come back empty, and the empty cache is backed up like any other. A backup with fewer than
- * half the keys of its predecessor is therefore suspect: it is kept, but restored only if requested by name.
+ * If all nodes fail, they restart with no data, and the empty cache is backed up as usual. A backup with fewer than
+ * half the keys of the previous one is therefore suspect: it is kept, but restored only if requested by name.
  */
 export const checkKeyCountDrop = (keys: number | undefined, before: Manifest | undefined): string | undefined =>
   keys === undefined || before?.keys === undefined || keys * 2 >= before.keys

@@ -27,7 +27,7 @@ export const getIdIfSpare = (cache: WithClusters, { region, id }: Cluster): stri
 export const idIfNeeded = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
   getSpareId(cache, region) === undefined ? undefined : id;
 
-/** Returns the cluster that a verdict refers to. */
+/** Converts a `ClusterInUse` to the cluster that it refers to. */
 export const toCluster = (cache: WithClusters, { region, id }: Pick<ClusterInUse, 'region' | 'id'>): Cluster =>
   id === undefined ? getFirstCluster(cache, region) : { region, id };
 

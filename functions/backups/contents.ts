@@ -29,9 +29,9 @@ export interface Bound {
 }
 
 /**
- * Returns the most keys that can remain after a given time, or undefined if the cache did not report enough data.
- * However the TTLs are distributed, each remaining key accounts for at least `ageMs` of their sum (Markov's
- * inequality). Far fewer keys may actually remain.
+ * Returns the maximum number of keys that can remain after a given time, or undefined if the cache did not report
+ * enough data. Whatever the TTL distribution, each remaining key contributes at least `ageMs` to the sum of all TTLs
+ * (Markov's inequality). Far fewer keys may actually remain.
  *
  * Measure a backup's age from `dataFrom`, not from the earlier key count, because clients kept refreshing the keys
  * until then.

@@ -28,7 +28,10 @@ export const getBackedUpEntry = (
     : { kind: 'copy', here, name, cache, datastore };
 };
 
-/** Finds the configured datastore that a cluster belongs to. After a separation, ElastiCache no longer reports that. */
+/**
+ * Finds the configured datastore that a cluster belongs to. ElastiCache stops reporting the membership after a
+ * separation.
+ */
 export const findDatastoreByCluster = (
   { datastores }: Config,
   { region, id }: { readonly region: Region; readonly id: string },

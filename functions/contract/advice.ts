@@ -127,7 +127,7 @@ export const acknowledgedName = referenceTo('acknowledged');
  */
 export const runbookSection = referenceTo('runbook');
 
-/** Text that contains user input. A page never interprets a word in it as a response from a cache. */
+/** Text that contains user input. Pages never scan it for cache error codes. */
 export const quoted = referenceTo('quoted');
 
 /** Converts a heading to an anchor, following GitHub's rules. */

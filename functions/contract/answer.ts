@@ -32,7 +32,10 @@ const ConsoleAnswer = z.strictObject({
 });
 export type ConsoleAnswer = z.infer<typeof ConsoleAnswer>;
 
-/** Parses an answer, tolerating the stray capitals and spaces that phone keyboards add. Throws `InvalidRequest`. */
+/**
+ * Parses an operator's response, tolerating the stray capitals and spaces that phone keyboards add. Throws
+ * `InvalidRequest`.
+ */
 export const parseAnswer = (input: unknown): ConsoleAnswer => {
   const members = Object.entries(Object(input)).map(([key, value]) => [matchField(key) ?? key, value] as const);
   const providedFields = members.map(([key]) => key).filter((key) => fields.includes(key));

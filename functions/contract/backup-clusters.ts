@@ -62,8 +62,8 @@ export const getTestClusterId = ({ datastores, backups = {} }: Config, name: str
 export const testPrefix = 'restore-test-';
 
 /**
- * Whether a cache's restores are tested in a Region. The home Region only counts if it has a spare, which makes it the
- * default.
+ * Whether a cache's restores are tested in a Region. The home Region counts only if it has a spare, because restores
+ * then run there by default.
  */
 export const isTestedInRegion = ({ home, restore }: BackedUpCache, region: string): boolean =>
   restore[region] !== undefined && (region !== home || restore[region].spare !== undefined);

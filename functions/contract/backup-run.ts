@@ -49,7 +49,7 @@ export const Backup = z
     execution: Execution,
     /** If a scheduled run has not started its snapshot by this time, it leaves the backup to the next run. */
     skipAt: Instant.optional(),
-    /** The reason why no backup is taken even though the other Region is not taking one either. */
+    /** The reason that neither Region takes a backup. */
     refusal: z.string().optional(),
     /**
      * The cluster that clients use. Absent if that cluster is in another Region, because backups are only taken there.

@@ -21,7 +21,10 @@ export const Nudge = z.object({
 export type Nudge = z.infer<typeof Nudge>;
 
 export const ReconcileRequest = Nudge.extend({
-  /** Replaces the pass. `deployment` returns `RegionInfo`. `paging` sends a test page and returns `PagingTest`. */
+  /**
+   * Requests an action instead of a pass. `deployment` returns `RegionInfo`. `paging` sends a test page and returns
+   * `PagingTest`.
+   */
   about: z.enum(['deployment', 'paging']).optional(),
   /** The user who requested the test page. */
   by: z.string().max(200).optional(),

@@ -47,7 +47,7 @@ export const dottedPath = (path: ConfigProblem['path']): string =>
 
 const maxLines = 20;
 
-/** Limits a list to a readable length. If lines are dropped, a final line reports the total number of `what`. */
+/** Limits a list to a readable length. If lines are dropped, a final line reports the total number of items. */
 export const limitLines = (lines: readonly string[], what: string): readonly string[] =>
   lines.length > maxLines
     ? [...lines.slice(0, maxLines), `showing the first ${maxLines} of ${lines.length} ${what}`]

@@ -38,7 +38,7 @@ export const defineConfig = (input: ConfigInput): Config => {
         ];
   if (parsed.success && problems.length === 0) return parsed.data;
   const invalid = new InvalidConfig(limitLines(problems.map(problemLine), 'problems'));
-  // The stack trace begins at the caller, because the mistake is in the caller's file.
+  // The stack trace begins at the caller, because the error is in the caller's file.
   Error.captureStackTrace(invalid, defineConfig);
   throw invalid;
 };

@@ -5,7 +5,7 @@ export const DnsName = z.strictObject({
   name: z.string(),
   /**
    * `right`: the name resolves to the published primary. `following`: it has just been changed. `flagged`: the takeover
-   * flag points it to the takeover Region, which is not the primary. `elsewhere`: it resolves to some other host.
+   * flag points it to the takeover Region, which is not the primary. `elsewhere`: it resolves to another host.
    * `unresolved`: it does not resolve in this network.
    */
   state: z.enum(['right', 'following', 'flagged', 'elsewhere', 'unresolved']),

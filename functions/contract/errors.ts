@@ -88,7 +88,7 @@ export class PrimaryTakesNoWrites extends FailoverError {
     'Repair the cache in the new primary Region, or restore access to it for TouchCache. Reconcile will move clients there once every shard accepts writes.';
 }
 
-/** This Region was promoted and accepts writes, but its previous keys are gone. It has not been published. */
+/** This Region was promoted and accepts writes, but its previous keys are gone. Its endpoint has not been published. */
 export class PrimaryCameBackEmpty extends FailoverError {
   override readonly name = 'PrimaryCameBackEmpty';
   readonly remedy =

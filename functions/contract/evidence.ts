@@ -55,8 +55,8 @@ export const Trigger = z.enum(['automatic', 'manual', 'planned']);
 export type Trigger = z.infer<typeof Trigger>;
 
 /**
- * The Region that has replaced this Region, identified by its epoch. `hearsay` is the source of the evidence if it is
- * indirect, that is, anything other than the successor's own publication.
+ * The Region that has replaced this Region, identified by its epoch. `hearsay` is set if the evidence is indirect, and
+ * identifies its source. It is absent if the evidence is the successor's own parameter.
  */
 export const Successor = z.strictObject({
   epoch: Epoch,
@@ -129,8 +129,8 @@ export const Evidence = z.strictObject({
     detail: z.string(),
   }),
   /**
-   * The start of the current unbroken series of bad checks. A check is bad if nothing advanced and the primary could
-   * not be reached.
+   * The start of the current series of consecutive failed checks. A check fails if replication did not advance and the
+   * primary could not be reached.
    */
   badSince: z.number().optional(),
   confirmations: z.array(Confirmation),
@@ -175,11 +175,11 @@ export const Evidence = z.strictObject({
      */
     unwritableMs: z.number().optional(),
     /**
-     * The time after the first bad check during which no test write was attempted. The primary may have accepted writes
-     * then.
+     * The time after the first failed check during which no test write was attempted. The primary may have accepted
+     * writes then.
      */
     untestedMs: z.number().optional(),
-    /** The last time that the primary Region's API responded, if that was after the first bad check. */
+    /** The last time that the primary Region's API responded, if that was after the first failed check. */
     primaryApiSeenAt: z.number().optional(),
   }),
   /** A change to the Global Datastore that the API reports, and the time at which this run first observed it. */
@@ -241,8 +241,8 @@ const GuardViolation = z.strictObject({ guard: Guard, reason: z.string() });
 export type GuardViolation = z.infer<typeof GuardViolation>;
 
 /**
- * The action to take. `adopt`: this Region is already PRIMARY, so it only needs to be published. `objections` lists
- * every blocking guard, not only the deciding one. `waived` lists the guards that an override bypassed.
+ * The action to take. `adopt`: this Region is already PRIMARY, so only its endpoint needs to be published. `objections`
+ * lists every blocking guard, not only the deciding one. `waived` lists the guards that an override bypassed.
  */
 export const Decision = z.strictObject({
   action: z.enum(['promote', 'adopt', 'wait', 'ask', 'hold']),

@@ -9,8 +9,8 @@ import { Guard } from './request.ts';
 
 /**
  * The running execution, as Step Functions reports it. A redrive keeps the ARN, so `redrive` counts the redrives. It is
- * 0 or absent before the first one. In a run, `id` is the owner of the run's claim and changes with each redrive. See
- * `getClaimOwner` in state/claim.ts.
+ * 0 or absent before the first one. In a run, `id` identifies the lock owner and changes with each redrive. See
+ * `getLockOwner` in state/claim.ts.
  */
 export const Execution = z.object({
   id: z.string().min(1),
@@ -173,7 +173,7 @@ export const Verification = z.strictObject({
 export type Verification = z.infer<typeof Verification>;
 
 /**
- * The reasons for a hold other than guards, named as in the runbook.
+ * The reasons that a run can be blocked, other than guards, named as in the runbook.
  *
  * - `PlanChanged`: the evidence changed before the call.
  * - `ClaimLost`: another run took over the lock.

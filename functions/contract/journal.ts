@@ -18,17 +18,19 @@ import { DatastoreName, Instant, Region } from './region.ts';
  */
 
 /**
- * The lock that determines who may change a datastore in this Region. A compare-and-set on the claim excludes all other
+ * The lock that determines who may change a datastore in this Region. A compare-and-set on the lock excludes all other
  * writers.
  */
 export const Claim = z.object({
   /**
-   * An execution ARN, followed by the redrive number if there is one (see `getClaimOwner`), or
-   * `reconcile/<request id>`.
+   * An execution ARN, followed by the redrive number if there is one (see `getLockOwner`), or `reconcile/<request id>`.
    */
   owner: z.string().min(1),
   since: Instant,
-  /** Set while the owner is waiting for evidence or approval. A run that would promote may then take over the claim. */
+  /**
+   * Whether the lock is preemptible, which it is while the owner is waiting for evidence or approval. A run that is
+   * about to promote may then take it over.
+   */
   yielding: z.boolean(),
   /**
    * The time at which the owner's approval request became obsolete, because `Reconcile` found that the outage had
@@ -123,8 +125,8 @@ export type IntentProgress = Partial<
 export const isPromotion = ({ kind }: Pick<Intent, 'kind'>): boolean => kind === 'promote' || kind === 'switchover';
 
 /**
- * An outage, as reported to operators. It lasts from the first bad check until clients have been able to write for ten
- * minutes. Every page identifies the outage by its start time.
+ * An outage, as reported to operators. It lasts from the first failed check until clients have been able to write for
+ * ten minutes. Every page identifies the outage by its start time.
  */
 export const Outage = z.object({
   since: Instant,
@@ -164,7 +166,7 @@ export const GameDayPause = z.object({
 });
 export type GameDayPause = z.infer<typeof GameDayPause>;
 
-/** The single item per datastore that runs and `Reconcile` compete for. */
+/** The single item per datastore that both runs and `Reconcile` update. */
 export const Incident = z.object({
   datastore: DatastoreName,
   claim: Claim.optional(),
@@ -244,13 +246,13 @@ export const ProbeMemory = z.object({
    * cache responded.
    */
   failedWrite: z.object({ to: Region, refusal: z.string().optional() }).optional().catch(undefined),
-  /** The start of the current unbroken series of bad checks. */
+  /** The start of the current series of consecutive failed checks. */
   badSince: z.number().optional(),
   /** The time in that series during which no test write was attempted. The primary may have served clients then. */
   untestedMs: z.number().optional(),
   /**
-   * The first bad check since data last advanced or the primary last accepted a write. Inconclusive checks do not reset
-   * it.
+   * The first failed check since data last advanced or the primary last accepted a write. Inconclusive checks do not
+   * reset it.
    */
   stoppedSince: z.number().optional(),
   gaps: Gaps.optional().catch(undefined),
@@ -309,9 +311,9 @@ export const ReconcileMemory = z.object({
   secondaryAtEpoch: Epoch.optional(),
   sawItselfSecondary: z.boolean(),
   /**
-   * The epoch with which the local parameter still pointed to this Region when it observed itself as SECONDARY.
-   * `secondaryAtEpoch` cannot show this, because it also equals this Region's epoch during the promotion that takes
-   * that epoch.
+   * The local parameter's epoch, if the parameter still pointed to this Region when the Region observed itself as
+   * SECONDARY. `secondaryAtEpoch` cannot show this, because it also equals this Region's epoch during the promotion
+   * that takes that epoch.
    */
   demotedUnder: Epoch.optional(),
   /**

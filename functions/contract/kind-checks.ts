@@ -15,7 +15,7 @@ export const checkKind = (cache: BackedUpCache, others: OtherCaches): readonly C
   ...(cache.kind === undefined ? [] : checkUniqueIds(cache, others)),
 ];
 
-/** If none of the settings suit a serverless cache, `kind` itself is reported as the mistake. */
+/** If none of the settings suit a serverless cache, `kind` itself is reported as the error. */
 const checkServerless = (cache: BackedUpCache): readonly ConfigProblem[] => {
   const all = Object.values(cache.restore);
   return !cache.access.tls && all.length > 0 && all.every(({ subnets, subnetGroup }) => subnetGroup && !subnets)

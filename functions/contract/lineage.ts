@@ -20,8 +20,8 @@ const RestoredCluster = z.object({
   /** The point in time that the backup captures. */
   dataFrom: Instant,
   /**
-   * Until this time, the Region backed up an earlier cluster. It is the start of the run or, if a spare lets two
-   * clusters exist side by side, the time of the cutover.
+   * The time until which the Region backed up an earlier cluster. This is the start of the run, or the time of the
+   * cutover if a spare allows both clusters to exist at once.
    */
   openedAt: Instant,
   /**
@@ -64,12 +64,12 @@ export const ClusterRecord = z.object({
   at: Instant.optional(),
   /** The most recent losses since clients moved to the cluster, oldest first. */
   losses: z.array(Loss).readonly().optional(),
-  /** Set from the creation of a cluster until it is added to `UsedRestores`. */
+  /** Set from the creation of a cluster until it is added to `CompletedCutovers`. */
   restored: RestoredCluster.optional(),
 });
 export type ClusterRecord = z.infer<typeof ClusterRecord>;
 
-/** The key of the `UsedRestores` file. No release mistakes it for a backup, because its name has no timestamp. */
+/** The key of the `CompletedCutovers` file. No release mistakes it for a backup, because its name has no timestamp. */
 export const restoresKey = (cache: string): string => `${cache}-restores.json`;
 
 const maxLosses = 5;

@@ -107,8 +107,8 @@ export const Manifest = z.object({
   /** The number of expiring keys in shards that did not report an average. `averageTtlMs` counts their TTLs as zero. */
   withUnknownTtl: count.optional(),
   /**
-   * The cache contained our heartbeat, which never expires. It is only written for the backups of a cache that needs
-   * proof of restore.
+   * The cache contained our heartbeat, which never expires. It is only written for the backups of a cache that requires
+   * a restore test.
    */
   hasHeartbeat: z.boolean().optional(),
   /** Absent in older backups. Unreadable settings are treated as absent, because they must not stop a restore. */

@@ -47,8 +47,8 @@ export type PageKind = keyof typeof subjectPrefixes;
 export const severalCaches = '_caches';
 
 /**
- * The content of a page, as data. `composePage` adds the claims that the page can support, and `renderPage` turns it
- * into text.
+ * The content of a page, as data. `composePage` adds the statements that the evidence supports, and `renderPage` turns
+ * the page into text.
  */
 export interface Page {
   readonly kind: PageKind;

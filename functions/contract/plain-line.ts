@@ -10,7 +10,7 @@ export const unsafeCharacters = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\uFEFF
  */
 export const plainLine = (text: string): string => text.replace(unsafeCharacters, ' ');
 
-/** Like `plainLine`, but truncates to `maxLength` characters. Truncated text ends with its original length. */
+/** Like `sanitiseLine`, but truncates to `maxLength` characters. Truncated text ends with its original length. */
 export const shortLine = (text: string, maxLength: number): string => {
   if (text.length <= maxLength) return plainLine(text);
   // If truncation splits a surrogate pair, the remaining half becomes a space and is trimmed.

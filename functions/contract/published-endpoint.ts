@@ -33,6 +33,6 @@ export const PublishedEndpoint = z
     (value) => value.primary !== undefined || value.configuration !== undefined,
     'expected primary or configuration',
   )
-  // A Region only takes epochs with its own name, and only publishes itself. Copies preserve both values.
+  // A Region only takes epochs with its own name, and only publishes its own endpoint. Copies preserve both values.
   .refine(({ epoch, primaryRegion }) => epoch.region === primaryRegion, 'expected an epoch of the primary Region');
 export type PublishedEndpoint = z.infer<typeof PublishedEndpoint>;

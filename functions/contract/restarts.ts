@@ -97,11 +97,11 @@ export const RestartRecord = z.object({
   checkedAt: Instant.optional(),
   /** Keyed by datastore or cache. */
   hosts: z.record(z.string(), Host),
-  /** Keyed by `serviceName`. */
+  /** Keyed by `formatServiceName`. */
   services: z.record(z.string(), ServiceRecord),
   /**
-   * The datastores and caches with a pending notification: their host has changed, and operators have not yet been told
-   * that their services picked it up.
+   * The datastores and caches with a pending notification: their host has changed, and operators have not yet been
+   * notified that their services picked it up.
    */
   untold: z.array(z.string()),
   /** The active alerts, keyed by datastore or cache. */

@@ -154,7 +154,9 @@ export const ClusterCheck = z.strictObject({
   isLate: z.boolean().optional(),
   /** The time at which the cluster was first observed as available, if it cannot be read yet. */
   availableAt: Instant.optional(),
-  /** For a test of a cache kind that needs proof of restore: notes for operators about what AWS has reported so far. */
+  /**
+   * For a test of a cache kind that requires a restore test: notes for operators about what AWS has reported so far.
+   */
   seen: z.array(z.string()).optional(),
   /** Set when a test has passed. */
   measured: TestMeasurements.optional(),

@@ -1,5 +1,6 @@
 /**
- * A claim that a page makes in addition to its verdict. The sandbox's checkers verify it against what really happened.
+ * An assertion that a page makes in addition to its verdict. The sandbox's checkers verify it against what really
+ * happened.
  */
 export interface Statement {
   readonly code: StatementCode;

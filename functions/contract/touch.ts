@@ -164,7 +164,7 @@ export const TouchResponse = z.strictObject({
    * accepts that request, and the releases that would reject this member never send it to another Region.
    */
   datesMoves: z.boolean().optional(),
-  /** Only present in the response to `sparesRequest`. */
+  /** Only present in the response to the request from `buildSparesRequest`. */
   spares: z.array(Cluster).optional(),
 });
 export type TouchResponse = z.infer<typeof TouchResponse>;

@@ -9,21 +9,21 @@ import { checkTwoPersonRule } from '../state/principal.ts';
 import { isOpenRequest, needsSecondPerson } from './approval.ts';
 
 /*
- * The rules for answering an approval request, shared by gdf and the console workflow. The run validates an approval
- * again before it acts.
+ * The rules for responding to an approval request, shared by gdf and the console workflow. The run validates an
+ * approval again before it acts.
  */
 
-/** An operator's answer to an approval request. */
+/** An operator's response to an approval request. */
 interface Answer {
   readonly by: string;
   readonly decline?: boolean | undefined;
   readonly reason?: string | undefined;
 }
 
-/** Whether the journal contains an approval request for which an answer would still count. */
+/** Whether the journal contains an approval request that can still be approved or declined. */
 export const hasOpenApprovalRequest = ({ approval: request, claim }: Incident, now: number): boolean =>
   isOpenRequest(request, now) &&
-  // While another waiting run holds the claim, an approval still counts for a promotion, but not for a separation.
+  // While another waiting run holds the lock, an approval is still valid for a promotion, but not for a separation.
   claim?.yielding === true &&
   (claim.owner === request.owner || request.asked.action === 'promote');
 
@@ -65,7 +65,10 @@ export const checkSecondApprover = (
 ): string | undefined =>
   !decline && needsSecondPerson(run, asked.action) ? checkTwoPersonRule(run.requestedBy, by) : undefined;
 
-/** Converts an answer to the format that the waiting run expects. An approval repeats the terms of the request. */
+/**
+ * Converts an operator's response to the format that the waiting run expects. An approval repeats the terms of the
+ * request.
+ */
 export const toTaskAnswer = (asked: ApprovalTerms, { by, decline, reason: typed }: Answer): TaskAnswer => {
   const reason = filledIn(typed);
   return decline

@@ -73,10 +73,10 @@ export const buildApprovalRequest = (
 });
 
 /**
- * Whether someone other than the run's requester must approve it. A manual run only requests approval for possible data
- * loss, so two people must agree. Anyone with permission to answer can approve an automatic run. A manual run that does
- * not waive any such loss does not need a named requester, but may still request a separation. Anyone who gives a name
- * can approve that.
+ * Whether someone other than the run's requester must approve it. A manual run requests approval only for possible data
+ * loss, so two people must agree. An automatic run can be approved by anyone with the permission. A manual run that
+ * does not waive a data loss guard may have no named requester, but can still request a separation. Anyone who gives a
+ * name can approve that request.
  */
 export const needsSecondPerson = (
   { trigger, requestedBy }: Pick<Run, 'trigger' | 'requestedBy'>,
@@ -100,9 +100,9 @@ interface ApprovalContext {
 }
 
 /**
- * Validates an approval immediately before the change, and returns the request that it answers. The request must belong
- * to this run, be open and unexpired, and cover exactly the change that is about to be made. Throws `InvalidRequest` if
- * the answer is invalid, or `PlanChanged` if the situation has changed. In both cases, nothing has been changed yet.
+ * Validates an approval immediately before the change, and returns the matching request. The request must belong to
+ * this run, be open and unexpired, and cover exactly the change that is about to be made. Throws `InvalidRequest` if
+ * the approval is invalid, or `PlanChanged` if the situation has changed. In both cases, nothing has been changed yet.
  */
 export const validateApproval = (answer: Approval, { run, request, doing, now }: ApprovalContext): ApprovalRequest => {
   const approverProblem = needsSecondPerson(run, doing.action)
@@ -135,7 +135,7 @@ const checkApproverName = ({ action, approvedBy }: Approval): string | undefined
 
 const members = ['action', 'datastore', 'target', 'epoch', 'lossBoundMs'] as const;
 
-/** Describes the first field in which the answer differs from the request. */
+/** Describes the first field in which the approval differs from the request. */
 const describeMismatch = (answer: ApprovalTerms, asked: ApprovalTerms): string | undefined => {
   const other = members.find((member) => answer[member] !== asked[member]);
   if (other) return `${other}: ${answer[other]} was approved, but ${asked[other]} was requested`;
@@ -206,8 +206,8 @@ export const applyRecentDecline = (
 };
 
 /**
- * Parses the answer to an approval request. Throws `InvalidRequest` if it is not the JSON from the command in the page,
- * so that the approver can see what is missing.
+ * Parses the response to an approval request. Throws `InvalidRequest` if it is not the JSON from the command in the
+ * page, so that the approver can see what is missing.
  */
 export const parseApproval = (answer: unknown): Approval => {
   const parsed = Approval.safeParse(answer);

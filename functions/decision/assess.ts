@@ -28,7 +28,7 @@ export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrim
   readonly trial?: Omit<SwitchoverEvidence, 'dark'> | undefined;
   /** The time at which this run first observed the datastore being modified. */
   readonly changeSince?: number | undefined;
-  /** The start of this run's series of bad checks, according to its previous assessment. */
+  /** The start of this run's series of failed checks, according to its previous assessment. */
   readonly badSince?: number | undefined;
 };
 
@@ -110,7 +110,7 @@ const findOpenPromotion = (
 
 /**
  * Collects the evidence of an outage and the loss that a promotion would cause. `before` is the start of this run's
- * series of bad checks.
+ * series of failed checks.
  */
 const assessOutage = (
   observation: Observation,

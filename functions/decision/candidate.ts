@@ -90,8 +90,8 @@ const minBeatMs = 5000;
 /**
  * Returns evidence that a new primary has lost its keys since its promotion was requested, or undefined if there is
  * none. A new primary deletes the expired keys that a replica retains, so a low key count proves nothing as long as the
- * heartbeat count has continued. A node that came back empty has no heartbeat, or a heartbeat count that restarted at
- * one. A key count that could not be read proves nothing.
+ * heartbeat count has continued. A node that restarted with no data has no heartbeat, or a heartbeat count that
+ * restarted at one. A key count that could not be read proves nothing.
  */
 export const detectKeyLoss = (
   shards: readonly ShardReading[],
@@ -130,10 +130,10 @@ export const preferredTarget = ({
 };
 
 /**
- * Returns the reason why the preferred Region cannot take over: its membership is not `associated`, it has reported
- * itself ineligible, or it is unreachable. In any other case, it is given time to act first. A broken link, for
- * example, proves nothing about the Region behind it. Without a witness the two cases are indistinguishable, so an
- * operator must check.
+ * Returns the reason that the preferred Region cannot take over: its membership is not `associated`, it has reported
+ * itself ineligible, or it is unreachable. Otherwise, it is given time to act first. A network partition, for example,
+ * does not prove that the Region is down. Without a witness, the two cases are indistinguishable, so an operator must
+ * check.
  */
 export const findIneligibilityReason = (observation: Observation, preferred: Region): string | undefined => {
   const { here, groups, witness, hasWitness, memory, readAt } = observation;

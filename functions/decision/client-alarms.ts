@@ -38,9 +38,9 @@ export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation):
 
 /**
  * Returns the latest time after `since` at which clients could write, according to the alarms that currently have this
- * verdict. That is the last good period before the first breach, or the end of a later series of good periods. A single
- * good period proves nothing, because even an outage has minutes without any writes. Undefined if no such alarm shows a
- * time.
+ * verdict. This is the last good period before the first breach, or the end of a later series of good periods. A single
+ * good period proves nothing, because even an outage has minutes without any writes. Undefined if none of those alarms
+ * has such a period.
  */
 export const lastAvailableTime = (facts: AlarmReadings, window: Window): number | undefined => {
   const times = alarmsWithVerdict(window.verdict, facts).flatMap((alarm) => lastGoodPeriod(alarm, window) ?? []);

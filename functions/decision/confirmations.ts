@@ -17,9 +17,9 @@ export const getSourceVerdict = (
 type TestWriteObservation = Pick<Observation, 'datastore' | 'here' | 'touch' | 'probe' | 'readAt'>;
 
 /**
- * Evaluates whether test writes still reach the published primary. Only a write over this network's own path can be
- * `down`, and only if that path worked within a day before the outage and the self-test passes. The self-test requires
- * a response from the local cache, and from the control target if one is configured.
+ * Evaluates whether test writes still reach the published primary. The verdict can be `down` only for a write over this
+ * network's own path. That path must have worked within a day before the outage, and the self-test must pass. The
+ * self-test requires a response from the local cache, and from the control target if one is configured.
  */
 export const assessTestWrite = (observation: TestWriteObservation): Confirmation => {
   const { datastore, here, touch, probe } = observation;

@@ -7,10 +7,10 @@ type LossEvidence = Pick<Evidence, 'badSince' | 'confirmations' | 'target'>;
 
 /**
  * Returns the loss that pages report, in milliseconds: how long after the recovery point the old primary may have
- * accepted writes. The period ends at the first bad check, or later if the primary may have served clients since. The
- * approval request, the final check of the approval and the outcome all use this measure.
+ * accepted writes. The period ends at the first failed check, or later if the primary may have served clients since.
+ * The approval request, the final check of the approval and the outcome all use this measure.
  *
- * Undefined means unknown. The loss is unknown if no check was bad, or if the primary is not confirmed to be down,
+ * Undefined means unknown. The loss is unknown if no check has failed, or if the primary is not confirmed to be down,
  * because it may then accept writes until it is demoted. It is also unknown if this Region ran no checks for a long
  * time, for example because it was down itself, or if its cache has lost keys or has no recovery point.
  *
@@ -79,7 +79,7 @@ export const findKeyLossFault = ({ faults, faultCodes }: Evidence['target']): st
 
 /**
  * The longest unobserved period for which the reported loss is still valid. It applies to the time between the last
- * heartbeat and the first bad check, and to the duration of the promotion.
+ * heartbeat and the first failed check, and to the duration of the promotion.
  */
 export const maxUnobservedMs = 5 * minuteMs;
 

@@ -99,7 +99,9 @@ const isWaived = (guard: Guard, { trigger, override }: Evidence): boolean =>
 
 const toReason = ({ guard, reason }: GuardViolation) => ({ code: guard, reason: `${guard}: ${reason}` });
 
-/** This Region already reports itself as PRIMARY. Nothing is promoted, and at most this Region is published. */
+/**
+ * This Region already reports itself as PRIMARY. Nothing is promoted, and at most this Region's endpoint is published.
+ */
 const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decision => {
   const { here, trigger } = evidence;
   const all = findAdoptionViolations(evidence);
@@ -183,9 +185,9 @@ export const chooseNextState = (
 const timeBasedGuards: readonly Guard[] = ['NotPersistent', 'DataStillArriving'];
 
 /**
- * Returns the decision for the second assessment, after the first was approved. The approval only covers the guards in
- * the approval request (`approved`). Any other guard still blocks the run. So does any other waiver that may lose data,
- * even if the requester specified it in advance, because such a waiver requires approval.
+ * Returns the decision for the second assessment, after the first was approved. The approval covers only the guards in
+ * the approval request. Any other guard still blocks the run. A waiver that may lose data also blocks it unless it was
+ * approved, even if the requester specified it in advance.
  */
 export const decideAfterApproval = (second: Decision, approved: readonly Guard[]): Decision => {
   if (second.action !== 'ask') return second;

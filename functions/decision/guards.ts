@@ -137,8 +137,8 @@ const lagTooHigh: GuardCheck = ({ move }) =>
   move?.lag === 'late' ? `a write was not replicated to this Region within ${formatUpperBound(maxLagMs)}` : undefined;
 
 /**
- * A Region that DNS clients cannot follow to is not an eligible switchover target. This does not have a separate guard,
- * because gdf 0.2.0 cannot read an outcome that contains an unknown guard.
+ * A Region is not an eligible switchover target if DNS clients could not reach its cluster. This does not have a
+ * separate guard, because gdf 0.2.0 cannot read an outcome that contains an unknown guard.
  */
 export const findDnsViolations = ({ move }: Evidence): GuardViolation[] =>
   move?.dns?.obstacle === undefined ? [] : [{ guard: 'TargetUnfit', reason: move.dns.obstacle }];
@@ -185,7 +185,7 @@ interface GuardRow {
   readonly losesData?: true;
 }
 
-/** The latest check was bad, so the outage only has to last long enough. */
+/** The latest check failed, so the outage only has to last long enough. */
 const isBad: GuardRow['waitWhile'] = ({ badSince }) => badSince !== undefined;
 
 /** How long after `persistence` data may still count as arriving: two `Probe` intervals in the slower profile. */

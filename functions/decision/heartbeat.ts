@@ -168,8 +168,8 @@ const recordKeyLoss = (
 };
 
 /**
- * Like `rememberShard`, but also records what the node's role implies. `isCopy` means that this Region was SECONDARY at
- * both this check and the previous one, so a new heartbeat must have come from another Region.
+ * Like `updateShardState`, but also records what the node's role implies. `isCopy` means that this Region was SECONDARY
+ * at both this check and the previous one, so a new heartbeat must have come from another Region.
  */
 export const rememberNode = (
   memory: ShardMemory | undefined,

@@ -37,7 +37,7 @@ const hasOwnHeartbeat = ({ touch, probe, incident }: Observation): boolean =>
     );
   });
 
-/** A run writes the new primary's first heartbeat within this time after publishing it. */
+/** A run writes the new primary's first heartbeat within this time after publishing its endpoint. */
 const cutoverMs = 120_000;
 
 /**
@@ -79,7 +79,7 @@ const stallWindowMs = ({ datastore }: Pick<Observation, 'datastore'>): number =>
 interface Loss {
   readonly boundMs: number;
   readonly grows: boolean;
-  /** The time after the first bad check during which the primary was not monitored. */
+  /** The time after the first failed check during which the primary was not monitored. */
   readonly untestedMs?: number;
   /** The part of `boundMs` for which there is no evidence that the primary accepted writes. */
   readonly assumedMs?: number;

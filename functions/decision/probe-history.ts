@@ -18,13 +18,13 @@ import {
  * `badSince` is the start of the outage, as far as this Region can tell. `persistence` and the loss are measured from
  * it.
  *
- * A check is good if it finds evidence that the primary is alive: data arrived, or the response to the test write shows
- * that the primary may be serving clients. A check is bad if it reads every local shard and finds no such evidence, or
+ * A check passes if it finds evidence that the primary is alive: data arrived, or the response to the test write shows
+ * that the primary may be serving clients. A check fails if it reads every local shard and finds no such evidence, or
  * if a previously working path no longer reaches a primary. Any other check is inconclusive.
  *
  * Invariants, which test/functions/decision/true-loss.test.ts verifies against a simulation that knows the truth:
  *
- * 1. `badSince` is the time of a bad check, and is later than every good check.
+ * 1. `badSince` is the time of a failed check, and is later than every check that passed.
  * 2. An inconclusive check neither starts nor ends a series. The next complete check shows what arrived in the
  *    meantime.
  * 3. A long time without checks ends the series, and stored state that old is ignored.
@@ -175,9 +175,9 @@ export const wasPathOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeM
   primaryReachedAt !== undefined && isSameStreak((stoppedSince ?? lookedAt) - primaryReachedAt, intervalMs);
 
 /**
- * Returns the start of the current unbroken series of bad checks, as a Unix timestamp in milliseconds. The series comes
- * from `Probe` or from the run itself (`before`), which checks more often. Undefined if this check shows that data
- * arrived or that the primary may be serving clients.
+ * Returns the start of the current series of consecutive failed checks, as a Unix timestamp in milliseconds. The series
+ * comes from `Probe` or from the run itself (`previous`), which checks more often. Undefined if this check shows that
+ * data arrived or that the primary may be serving clients.
  */
 export const computeBadSince = (
   observation: ProbeReading & Pick<Observation, 'readFrom' | 'touch'>,
@@ -196,7 +196,7 @@ export const computeBadSince = (
   if (isMoving) return undefined;
   const lastAliveAt = Math.max(probe.primaryReachedAt ?? 0, lastMovedAt(probe));
   const runBadSince = before !== undefined && before >= lastAliveAt ? before : undefined;
-  // The primary was reachable before but is not now. That makes this check bad, even if `Probe` has not had a bad check
+  // The primary was reachable before but is not now. This check therefore fails, even if no `Probe` check has failed
   // yet.
   const intervalMs = probeIntervalMs(observation.datastore);
   const isCutOff = wasPathOpen(probe, intervalMs) && shards.length > 0 && seen?.remote?.reach === 'unreachable';

@@ -40,8 +40,9 @@ export const awaitsRoles = (intent: Intent | undefined): intent is Intent & { re
 /**
  * Whether a view that still reports the replaced Region as the primary may simply be lagging behind this intent's call.
  *
- * With a third member, an operator could promote that member at the same time, and the local writes would be lost. A
- * cluster that is being separated also accepts writes, but must only be published as separated.
+ * This applies only with two members. An operator could promote a third member at the same time, and the local writes
+ * would be lost. A cluster that is being separated also accepts writes, but its endpoint must only be published as
+ * separated.
  */
 export const mayLag = (view: GroupView | undefined, intent: Intent | undefined, now: number): intent is Intent => {
   if (!view || !intent || intent.from === intent.to) return false;

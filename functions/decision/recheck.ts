@@ -68,10 +68,10 @@ export const listCompetingRegions = (
 ): Region[] => Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== from);
 
 /**
- * Returns the reason why this Region must not be promoted after all: since the evidence was read, the competing Region
- * has started reporting a different primary or a change in progress, or has published a higher epoch. Anything that the
- * evidence already showed is not counted again, because it was assessed or waived by an operator. A Region that does
- * not respond proves nothing.
+ * Returns the reason that this Region must no longer be promoted. That is the case if, since the evidence was read, the
+ * competing Region has reported a different primary or a change in progress, or has published a higher epoch. Anything
+ * that the evidence already showed is not counted again, because it was assessed or waived by an operator. A Region
+ * that does not respond proves nothing.
  */
 export const checkOvertaken = (
   observation: Observation,

@@ -17,7 +17,7 @@ type DataArriving = Evidence['dataArriving'];
 
 /**
  * How long replication must be idle before data counts as stopped, in milliseconds. On an idle cache, only heartbeats
- * advance. The policy's `persistence` is checked separately, starting from the first bad check.
+ * advance. The policy's `persistence` is checked separately, starting from the first failed check.
  */
 export const quietWindowMs = (datastore: Pick<Datastore, 'profile'>): number => 2 * probeIntervalMs(datastore);
 
@@ -148,8 +148,8 @@ export const isOffsetKnown = (shard: ShardReading, probe: ProbeMemory | undefine
 export const maxPersistenceWaitMs = 10_000;
 
 /**
- * Returns how much longer the outage must last before it counts, in milliseconds. Infinite if the latest check was not
- * bad.
+ * Returns how much longer the outage must last before it counts, in milliseconds. Infinite if the latest check did not
+ * fail.
  */
 export const remainingPersistenceMs = (
   { badSince, dataArriving }: Evidence,

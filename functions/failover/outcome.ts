@@ -124,8 +124,8 @@ const maxCheckIntervalMs = 120_000;
 
 /**
  * Returns the start of the outage, which is the last check at which data advanced. If replication stopped well before
- * the outage, the first bad check is more accurate. A primary that rejects writes may still send data, so the evidence
- * cannot date that kind of outage.
+ * the outage, the first failed check is more accurate. A primary that rejects writes may still send data, so the
+ * evidence cannot date that kind of outage.
  */
 const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }: Evidence): number | undefined => {
   if (badSince === undefined)
@@ -159,7 +159,7 @@ const buildPromotionOutcome = (state: RunState, base: Base): Outcome => {
   const { boundMs, recoveryPoint: point } = lossAtCall(state);
   const bound = isUnbounded ? undefined : boundMs;
   // If data was only observed long after it was written, this Region ran no checks in between, so it is unknown when
-  // clients stopped being able to write. If no arrival was recorded, the first bad check is used instead.
+  // clients stopped being able to write. If no arrival was recorded, the first failed check is used instead.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? outageStart;
   const isUnobserved = movedAt !== undefined && point !== undefined && movedAt - point > maxUnobservedMs;
   const servedAt = getWritableAt(state);
@@ -184,7 +184,8 @@ const holdReason = ({ run, assessment, unapproved, stopped }: RunState): string 
 };
 
 /**
- * Returns the reason for the hold, if it is not a guard. In the workflow, only errors with these names end as a hold.
+ * Returns the reason that the run was blocked, if it is not a guard. In the workflow, only errors with these names end
+ * the run as `held`.
  */
 const holdName = ({ run, unapproved, stopped }: RunState): HoldName | undefined => {
   if (stopped) return HoldName.safeParse(stopped.Error).data;

@@ -83,7 +83,10 @@ export const promotionProgress = ({ intent, group, member, touch, readAt }: Prom
 const describeOngoingChange = ({ status }: GroupView): string =>
   `The Global Datastore is still ${status}, which is normal for a few minutes`;
 
-/** A cluster that has left its Global Datastore may only be published if this run requested the separation. */
+/**
+ * The endpoint of a cluster that has left its Global Datastore may be published only if this run requested the
+ * separation.
+ */
 const separationProgress = (
   { to, separateCalledAt }: Intent,
   localMember: MemberView,

@@ -46,9 +46,9 @@ const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'd
 };
 
 /**
- * Returns the reason why a second cluster must not be separated: another secondary is leaving or has left the Global
- * Datastore. That cluster may accept writes before it is published, and a second separated cluster would take its
- * clients away.
+ * Returns the reason that a second cluster must not be separated: another secondary is leaving or has left the Global
+ * Datastore. That cluster may accept writes before its endpoint is published, and a second separated cluster would take
+ * its clients away.
  */
 export const findSecondSeparationBlocker = (
   view: GroupView | undefined,

@@ -69,7 +69,7 @@ export const closeIncident =
     // `Reconcile` pages the reason that this run was held, and must not wait for its next scheduled pass.
     if (!isPaged && run.trigger === 'automatic' && run.claim === 'held')
       await nudge(ports, { regions: [region], datastore: run.datastore });
-    // If no page is needed, an EventBridge failure is not a reason to ask for help.
+    // If no page is needed, an EventBridge failure is not a reason to fail the run.
     if (failed.some(({ way }) => way === 'people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge accepted the message');
     const notificationFailures = failed.map(({ way, reason }) => `${way} could not be notified: ${reason}`);
@@ -119,7 +119,7 @@ const pageOutcome = async (
   const { run, assessment, promotion } = state;
   const isHeld = outcome.outcome === 'held' || outcome.outcome === 'planned';
   const evidence = assessment?.evidence;
-  // A switchover moves only a healthy primary, so it neither starts an outage nor replaces a lost Region.
+  // A switchover moves only a healthy primary, so it neither starts an outage nor replaces a Region that is down.
   const isNoOutage = wasServed(evidence) || run.trigger === 'planned';
   // `promotion` is absent if the response to the call was lost.
   const replaced = promotion?.from ?? evidence?.roles.primary;

@@ -49,8 +49,8 @@ export const closeRestore =
     }
     const report = restoreReport({ ...state, restore }, clock.now().toISOString());
     const { cache, execution } = restore;
-    // These come first so that they are retried until they succeed. Without the record and the proof, a passed test
-    // does not count.
+    // These writes come first so that they are retried until they succeed. A passed test does not count unless both are
+    // stored.
     if (report.outcome === 'passed') await recordRestoreTest(journal, report, { execution, config });
     await saveProof(ports, settings, report);
     const isKept = report.endpoint !== undefined || report.outcome === 'passed';

@@ -33,9 +33,9 @@ import { type FenceSubject, tryFence } from '../switchover/io/fence.ts';
 type HandlerPorts = OutagePorts & Pick<Ports, 'pager'>;
 
 /**
- * Task state `HoldOutage`: simulates a lost primary by pausing writes in both Regions until a failover has replaced it.
- * It does not start a run or promote anything. The first invocation pages, the second pauses, and each later one renews
- * the pauses. The workflow polls it. Safe to retry.
+ * Task state `HoldOutage`: simulates a primary outage by pausing writes in both Regions until a failover has replaced
+ * the primary. It does not start a run or promote anything. The first invocation pages, the second pauses writes, and
+ * each later one renews the pauses. The workflow polls it. Safe to retry.
  */
 export const holdOutage =
   (ports: HandlerPorts, { config, region: here }: Settings) =>

@@ -38,7 +38,7 @@ const schedulerSkewMs = minuteMs;
 
 /**
  * Task state `OpenBackup`: validates the request and checks whether clients use this Region's cluster. Counts the
- * cluster's keys, and writes the heartbeat if the cache requires proof. Safe to retry.
+ * cluster's keys, and writes the heartbeat if the cache requires a restore test. Safe to retry.
  */
 export const openBackup =
   (ports: HandlerPorts, settings: Settings) =>

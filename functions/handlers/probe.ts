@@ -48,8 +48,9 @@ type HandlerPorts = Pick<
 >;
 
 /**
- * How soon a second check starts after the start of a failed check. If both fail, a run starts to monitor the outage.
- * This includes the wait for a lost primary, so that both checks finish before the next `fast` check is due.
+ * The delay between the start of a failed check and the second check. If both fail, a run starts to monitor the outage.
+ * The delay includes the timeout for a primary that is down, so that both checks finish before the next `fast` check is
+ * due.
  */
 const secondCheckMs = 5_000;
 
@@ -120,7 +121,7 @@ const checkOnMessage = (
   return [];
 };
 
-/** Runs the checks if it is unsure whether the queue is working, because an extra check costs little. */
+/** Runs the checks unless the queue is known to be working, because an extra check costs little. */
 const checkUnlessQueued = async (
   ports: HandlerPorts,
   subject: ProbeSubject,

@@ -99,7 +99,7 @@ export const publishCacheHere =
         `${servedBy} is serving clients, and a write to ${idIfNeeded(entry.cache, cluster) ?? here} failed: ${refusal}`,
       );
     const failedSteps = await publishCache(ports, subject, parameter);
-    // A DNS record that never followed the clients away is now correct again.
+    // A DNS record that was never updated after the earlier cutover is correct again.
     const degraded = inDns.host === getTargetHost(parameter) ? [] : failedSteps;
     const failure = await findWriteFailure(ports, { ...subject, parameter });
     if (failure !== undefined)

@@ -23,7 +23,7 @@ import { getDatastore } from '../state/observation.ts';
 type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'>;
 
 /**
- * Task state `PublishParameters`: publishes this Region with the run's epoch in its Parameter Store and, with
+ * Task state `PublishParameters`: publishes this Region's endpoint with the run's epoch in Parameter Store and, with
  * `announcePrimary`, in its cache. It then asks `Reconcile` in the other Regions to copy the parameter. Safe to retry,
  * which the `NudgeRegions` state does.
  */

@@ -38,9 +38,9 @@ import { forEvery } from '../state/io/for-every.ts';
 import { listDatastoresInRegion } from '../state/observation.ts';
 
 /**
- * Runs every minute, when a run has died, and when another Region nudges it. It always observes the same sources, and
- * then takes at most one action per datastore to bring the published endpoints in line with reality. It starts the
- * workflow if there is an outage and no run is in progress.
+ * Runs every minute, after a run has crashed, and when another Region triggers it. It always observes the same sources,
+ * and then takes at most one action per datastore to correct the published endpoints. It starts the workflow if there
+ * is an outage and no run is in progress.
  *
  * One datastore's failure never blocks the others. If any datastore failed, the invocation fails at the end.
  */

@@ -50,8 +50,7 @@ export const requestApproval =
     const { run, assessment, check } = state;
     stopIfRedriven({ run, redrive });
     if (!assessment) throw new InvalidRequest('state.assessment: there is no assessment to approve');
-    // The approver must be a different person, so nobody could approve without the name of the person who started the
-    // run.
+    // The approver must differ from the requester, so the run cannot be approved unless the requester's name is known.
     const requester = parsePrincipal(run.requestedBy);
     if (needsSecondPerson(run, action) && 'problem' in requester)
       throw new InvalidRequest(`requestedBy: ${requester.problem}`);

@@ -74,7 +74,7 @@ export const verifyCutover =
  * write fails.
  *
  * Also writes the new primary's first heartbeat, because `Probe` may not run for another two minutes. If this Region
- * were lost before then, the reported loss would count from the previous primary's last heartbeat.
+ * went down before then, the reported loss would count from the previous primary's last heartbeat.
  */
 const writeThrough = async (
   ports: HandlerPorts,

@@ -20,7 +20,7 @@ export interface PassAssessment {
   readonly situation: Situation;
 }
 
-/** Assesses an observation outside a failover run. `memory` is the stored state of `Reconcile`. Pure and total. */
+/** Assesses an observation outside a failover run. `state` is the stored state of `Reconcile`. Pure and total. */
 export const assessObservation = (observation: Observation, memory: ReconcileMemory | undefined): PassAssessment => {
   const evidence = assessWithDns(
     { ...observation, memory },

@@ -7,13 +7,13 @@ import type { ProblemName } from '../problems/problem.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
 
 /**
- * Returns the reason why a `Probe` check was blind, or undefined if the check was complete. While this Region is
+ * Returns the reason that a `Probe` check was incomplete, or undefined if it was complete. While this Region is
  * SECONDARY, every shard must report a heartbeat, its replication offset and its key count. While it is PRIMARY, every
- * shard must accept a heartbeat. Otherwise `Probe` could not detect an outage or no run could end one, and nothing else
- * would report that.
+ * shard must accept a heartbeat. Otherwise `Probe` could not detect an outage, or no run could end one, and nothing
+ * else would report that.
  *
- * A cache that rejects all writes, is demoted before the API reports it, is loading a copy of the primary or is
- * unreachable is a finding instead. `Reconcile` pages both the finding and its resolution.
+ * A check still counts as complete if the cache rejects all writes, is demoted before the API reports it, is loading a
+ * copy of the primary or is unreachable. `Reconcile` pages those problems and their resolution.
  */
 export const findBlindnessReason = (
   role: ProbeMemory['role'],
@@ -38,8 +38,8 @@ export const findBlindnessReason = (
 };
 
 /**
- * Whether this Region has an open incident for the problem that is blinding its checks. Other incidents do not count:
- * operators may have acknowledged them long ago, and would never hear about the blind checks.
+ * Whether this Region has an open incident for the problem that is making its checks fail. Other incidents do not
+ * count: operators may have acknowledged them long ago, and would never be notified of the failing checks.
  */
 export const hasIncidentForBlindness = (
   outage: Outage | undefined,

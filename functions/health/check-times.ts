@@ -4,7 +4,7 @@ import { minuteMs } from '../shared/time.ts';
 /**
  * The trigger of a check. `queue`: the message for the time `dueAt`. `fallback`: `Probe` is sleeping between checks,
  * because the queue is not delivering. `probe`: any other check, such as the single check in `economy` or the recheck
- * after a bad one.
+ * after a failure.
  */
 export type Timer = { readonly by: 'queue'; readonly dueAt: number } | { readonly by: 'fallback' | 'probe' };
 
@@ -40,7 +40,7 @@ export const isOnTime = (dueAt: number, now: number): boolean => Math.abs(now - 
 
 /**
  * Whether this message or the next one has already been handled. SQS delivers at least once and in any order. A check
- * immediately after another would not see any data advance, and would count as bad.
+ * immediately after another would not see any data advance, and would count as failed.
  */
 export const isDuplicateCheck = (memory: ProbeMemory | undefined, timer: Timer): boolean => {
   if (timer.by !== 'queue' || memory?.queueDueAt === undefined) return false;
@@ -64,7 +64,9 @@ export const rememberTimer = (
   };
 };
 
-/** Returns the time since which `Probe` has been standing in for the queue, if that has persisted. */
+/**
+ * Returns the time since which `Probe` has been scheduling its own checks instead of the queue, if that has persisted.
+ */
 export const persistentFallbackSince = (memory: ProbeMemory | undefined): number | undefined =>
   memory?.queueSilentSince !== undefined && memory.lookedAt - memory.queueSilentSince >= persistentSilenceMs
     ? memory.queueSilentSince

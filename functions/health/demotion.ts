@@ -22,7 +22,7 @@ export const evaluateDemotion = (shards: readonly ShardReading[], member: Member
 
 /**
  * Whether a node of this secondary may still be a primary. A secondary that is being promoted also accepts writes, but
- * keeps them. During a change, a node therefore only counts if it was previously the primary.
+ * those writes are not lost. During a change, a node therefore only counts if it was previously the primary.
  */
 export const mayBeUndemoted = (
   observation: Pick<Observation, 'here' | 'datastore' | 'groups' | 'probe' | 'touch'>,
@@ -42,7 +42,7 @@ export const mayBeUndemoted = (
 export const awaitedRegion = ({ incident: { outage } }: Pick<Observation, 'incident'>): Region | undefined =>
   outage?.told.at(-1)?.topic === 'over' ? outage.replaced : undefined;
 
-/** Returns the replaced Region once it reports itself as SECONDARY and publishes this Region as the primary. */
+/** Returns the replaced Region once it reports itself as SECONDARY and publishes this Region's endpoint. */
 export const returnedRegion = (
   observation: Pick<Observation, 'here' | 'groups' | 'published' | 'incident'>,
 ): Region | undefined => {

@@ -5,8 +5,8 @@ import type { TouchResponse } from '../contract/touch.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /*
- * An outage that is shorter than `persistence` is forgotten when it ends, and `Reconcile` may not observe it at all.
- * `Probe` therefore records each one as a gap, and the total is evaluated.
+ * An outage that is shorter than `persistence` leaves no outage record, and `Reconcile` may not observe it at all.
+ * `Probe` therefore records each one as a gap, and their total is evaluated.
  */
 
 const windowMs = 15 * minuteMs;

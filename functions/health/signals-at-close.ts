@@ -99,7 +99,7 @@ export const signalsAtClose = (assessment: Assessment | undefined, close: CloseC
       write: { outcome: 'passed', detail: `the outage ended at ${formatTime(servedSince)}` },
     };
   if (assessment === undefined) return { ...noSignals, unclear: 'this run did not perform a check' };
-  // The run that took the claim may have published a different primary since the assessment.
+  // The run that took the lock may have published a different primary since the assessment.
   const outdated = { ...noSignals, unclear: describeLastCheck(assessment) };
   if (heldBy === 'ClaimLost') return outdated;
   if (isAssessmentOutdated(assessment, now)) return signalsIfStillFailing(assessment, close) ?? outdated;

@@ -82,8 +82,8 @@ const primarySignals = (evidence: Evidence): AvailabilitySignals => {
 };
 
 /**
- * A cache that is full or has lost a shard still sends data, so after a rejected write, the absence of further errors
- * is not good news.
+ * A cache that is full or has lost a shard still sends data. After a rejected write, arriving data therefore does not
+ * show that clients can write.
  */
 export const toDataSignal = ({
   dataArriving: data,
@@ -238,9 +238,9 @@ const hasTakenOver = (observation: Observation, { roles, successor, separated }:
   roles.here === 'PRIMARY' && acceptsWrites(observation) && successor === undefined && separated === undefined;
 
 /**
- * Finds another Region that both it and this Region report as the primary, although its parameter has the highest epoch
- * and points to the published Region. It had been following that Region, so it must have been promoted later, unless
- * both views are merely lagging.
+ * Finds a Region that was promoted after the last publication. Both that Region and this one report it as the primary,
+ * but its parameter has the highest epoch and still points to the published Region. Because it copied that parameter,
+ * it must have been promoted later, unless both views are merely lagging.
  */
 const promotedSincePublication = (observation: Observation, { roles, separated }: Evidence): Region | undefined => {
   const { here, groups, published, readAt } = observation;

@@ -15,8 +15,8 @@ export const isSameLoss = (one: string, other: string): boolean =>
   Math.abs(Date.parse(one) - Date.parse(other)) <= sameLossMs;
 
 /**
- * Whether the other entry's primary was in the lost Region and its outage opened an incident. A backed-up cache's
- * `ALARM` skips the incident only if a grouped page has already opened one.
+ * Whether the other entry's primary was in the Region that is down, and its outage opened an incident. A backed-up
+ * cache's `ALARM` skips the incident only if a grouped page has already opened one.
  */
 export const hasAlertedSince = (
   outage: Outage | undefined,

@@ -15,7 +15,7 @@ interface RowInput extends Pick<Observation, 'here' | 'name' | 'published'>, Par
 }
 
 /**
- * Builds a row of the dashboard's first table: the primary that this Region publishes, and any conflicting evidence. A
+ * Builds a row of the dashboard's first table: the primary in this Region's parameter, and any conflicting evidence. A
  * partitioned Region may have been replaced without detecting it, so a row is `ok` only if every Region's parameter
  * agrees.
  */

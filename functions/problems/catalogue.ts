@@ -45,7 +45,10 @@ export interface ProblemDefinition {
   readonly explains?: 'outage' | 'record' | 'dns' | 'nothing';
 }
 
-/** Pages on the third consecutive pass. A pass starts a few seconds before or after its minute. */
+/**
+ * With this delay, a problem is paged on the third consecutive pass. A pass starts a few seconds before or after its
+ * minute.
+ */
 export const transientMs = 1.5 * minuteMs;
 /** How long another Region may be unreachable before it is paged. Short network failures are transient. */
 const unreachableMs = 10 * minuteMs;

@@ -51,7 +51,7 @@ export const reviewAlerts = <T extends Problem>(
     pagedAt !== undefined && Number.isFinite(age(lastSeenAt));
   const mayReturn = (alert: ActiveAlert): boolean =>
     age(alert.lastSeenAt) < (getProblemDefinition(alert).returnsWithinMs ?? Number.NEGATIVE_INFINITY);
-  // One fault may show up as several differences in turn, so an absent difference keeps its start time while another is
+  // One fault may appear as several problems in turn, so an absent difference keeps its start time while another is
   // present.
   const hasDifference = found.some((problem) => !isDaily(problem));
   const absent = before
@@ -98,8 +98,8 @@ export const lastPagedAt = (memory: Pick<ReconcileMemory, 'standing'> | undefine
   memory?.standing?.find(({ reason }) => reason === name)?.pagedAt;
 
 /**
- * Whether a problem already had an incident before the given time. Operators have acknowledged that incident, so the
- * next page will not alert anyone.
+ * Whether a problem already had an incident before the given time. Operators have acknowledged that incident, so
+ * another page will not notify anyone.
  */
 export const hadIncidentBefore = (
   memory: Pick<ReconcileMemory, 'standing'> | undefined,
@@ -128,7 +128,7 @@ const isOpen = (alert: ActiveAlert): boolean =>
 /**
  * Lists everything that a Region knows would hinder its next failover, for `gdf ready`, dry runs and game days. This
  * includes the readiness findings and the notifier's other problems. A difference only counts once it is open, because
- * most clear immediately. `checked` is a more recent result of the readiness checks.
+ * most clear immediately. `latestBlockers` is a more recent result of the readiness checks.
  */
 export const listFailoverBlockers = (
   memory: Pick<ReconcileMemory, 'standing' | 'obstacles'> | undefined,

@@ -22,10 +22,7 @@ export interface Problem {
   readonly details?: readonly Advice[];
   readonly requests?: readonly PageRequest[];
   readonly commands?: readonly PageCommand[];
-  /**
-   * Another page already tells operators everything that they need, so the problem is recorded and listed but not
-   * paged.
-   */
+  /** Another page already covers the problem, so it is recorded and listed but not paged. */
   readonly isMuted?: boolean;
   /** These override the catalogue entry. */
   readonly todo?: Advice;

@@ -7,10 +7,10 @@ import { hourMs } from '../shared/time.ts';
 
 /**
  * Returns the epoch to write to the key, if any. Clients follow the highest epoch that they have seen, so the key is
- * never lowered. A key that came from a backup or a mistake may point to another Region with a higher epoch than the
- * published one. Only an even higher epoch brings its clients back, and only a caller that is certain of the primary
- * may write it. If the counter is exhausted, the key keeps the maximum counter and only its Region changes. Clients
- * then follow after a restart.
+ * never lowered. A key that was restored from a backup or written in error may point to another Region with a higher
+ * epoch than the published one. Only an even higher epoch brings its clients back, and only a caller that is certain of
+ * the primary may write it. If the counter is exhausted, the key keeps the maximum counter and only its Region changes.
+ * Clients then follow after a restart.
  */
 export const nextAnnouncement = (
   { epoch: found }: Announcement,
@@ -30,7 +30,7 @@ export const isAheadOfClock = (epoch: Epoch, now: number): boolean => epochTime(
 
 /**
  * Reports a key that points to the primary with a fabricated epoch. Clients can write, but some may miss the next
- * cutover. Only an operator can fix this, because every client must forget the epoch.
+ * cutover. Only an operator can fix this, because every client must discard the epoch that it has cached.
  */
 export const detectFalseEpoch = (
   { epoch }: Announcement,

@@ -27,9 +27,9 @@ interface ExistingRecords {
 }
 
 /**
- * Builds the atomic batch that points the DNS record to `wanted`. The batch deletes exactly the old values and creates
- * the new ones, including the epoch record. An existing record keeps its TTL unless that is too long, and is only
- * changed if it points to a member's endpoint. Pure.
+ * Builds the atomic batch that points the DNS record to the desired endpoint. The batch deletes exactly the old values
+ * and creates the new ones, including the epoch record. An existing record keeps its TTL unless that is too long, and
+ * is only changed if it points to a member's endpoint. Pure.
  */
 export const dnsChange = (wanted: PublishedEndpoint, existing: ExistingRecords): DnsChange => {
   const { record, sets, epochSets } = existing;

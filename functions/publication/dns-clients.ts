@@ -50,7 +50,7 @@ export const dnsClientsFromLookups = (
   return { endpoint, record, takeover: markFlagged(takeoverLookup, takeoverLookup.state === 'right') };
 };
 
-/** Returns the hosts that DNS clients resolve after a run has published this Region. */
+/** Returns the hosts that DNS clients resolve after a run has published this Region's endpoint. */
 export const dnsClientsAfterRun = (
   { publication, promotion, assessment }: Pick<RunState, 'publication' | 'promotion' | 'assessment'>,
   { dns }: WithDns,
@@ -59,7 +59,7 @@ export const dnsClientsAfterRun = (
   if (dns === 'none' || !parameters || !change || !('record' in parameters)) return undefined;
   const endpoint = getTargetHost(parameters.record);
   const { dns: before, roles, here } = assessment?.evidence ?? {};
-  // After a failback, a DNS record that never followed the failover is correct again.
+  // After a failback, a DNS record that was never updated for the failover is correct again.
   const wasRight = before?.record
     ? before.record.host === endpoint
     : promotion?.outcome === 'already-primary' && roles !== undefined && roles.expected === here;

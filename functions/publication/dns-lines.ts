@@ -8,7 +8,7 @@ export const areAnyStranded = (dns: DnsClients | undefined): dns is DnsClients =
 export const dnsTodo = (dns: DnsClients | undefined): string | undefined =>
   areAnyStranded(dns) ? strandedTodo(dns) : undefined;
 
-/** Like `dnsTodo`, for a caller that already knows that some DNS clients are stranded. */
+/** Like `getDnsAction`, for a caller that already knows that some DNS names are stale. */
 export const strandedTodo = (dns: DnsClients): string => {
   const { record, takeover, endpoint } = dns;
   if (takeover?.state === 'flagged' && !isStranded(record))

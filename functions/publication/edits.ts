@@ -44,7 +44,10 @@ export const editProblems = (
   ];
 };
 
-/** Describes this Region's endpoint parameter if it is garbled or refuted, or if `isWrong` is true for its value. */
+/**
+ * Describes this Region's endpoint parameter if it is unparsable or contradicted, or if `isInvalid` is true for its
+ * value.
+ */
 export const describeEndpointEdit = (
   name: string,
   localResult: PublishedResult | undefined,
@@ -65,8 +68,8 @@ export const describeEndpointEdit = (
 };
 
 /**
- * Whether a value contains a host outside ElastiCache, which reveals an edit without any API call. A host that is
- * `known` to be real must match the expected format first, because AWS does not guarantee the format of its host names.
+ * Whether a value contains a host outside ElastiCache, which reveals an edit without any API call. AWS does not
+ * guarantee the format of its host names, so the check applies only if `trustedHost` matches the expected format.
  */
 export const hasForeignHost = (parameter: PublishedEndpoint, known: string | undefined): boolean =>
   known !== undefined &&

@@ -24,8 +24,8 @@ import { isStranded } from './dns-clients.ts';
 export interface FlagInput {
   readonly observation: Observation;
   /**
-   * The publication that the pass accepts. `published`: the pass has just published this Region. Undefined if the pass
-   * is held.
+   * The publication that the pass accepts. `published`: the pass has just published this Region's endpoint. Undefined
+   * if the pass is blocked.
    */
   readonly accepted: PublishedEndpoint | 'published' | undefined;
   readonly hasChangeFailed: boolean;

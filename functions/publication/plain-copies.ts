@@ -20,8 +20,8 @@ export interface Copy {
 /** The result of comparing the plain parameters with the endpoint parameter. */
 export interface Copies {
   /**
-   * A publication was interrupted between the two, the plain parameters were only recently configured, or someone
-   * edited one.
+   * Whether they differ. A publication may have been interrupted, the plain parameters may have been configured only
+   * recently, or someone may have edited one.
    */
   readonly differ: boolean;
   /** Set if only `url` or `address` differ, because they have never been written. This is the case after an upgrade. */

@@ -6,7 +6,7 @@ import { isCheckOverdue, listFailoverBlockers } from '../problems/memory.ts';
 import { formatDateTime } from '../shared/time.ts';
 import { listDatastoresInRegion } from '../state/observation.ts';
 
-/** Requires every member of `About`, so that renaming one on only one side is a compile error. */
+/** Requires every member of `RegionInfo`, so that renaming one on only one side is a compile error. */
 type AboutResponse = { readonly [Member in keyof Required<RegionInfo>]: RegionInfo[Member] };
 
 /** The journal data for the requested datastore, if the request specifies one. */

@@ -17,14 +17,17 @@ export type ReconcileAction =
       readonly parameter: PublishedEndpoint | undefined;
       readonly notice?: Notice;
     }
-  /** Publish this Region with the epoch in its journal, because its run died between promotion and publication. */
+  /**
+   * Publish this Region's endpoint with the epoch in its journal, because its run crashed between promotion and
+   * publication.
+   */
   | { readonly kind: 'finish'; readonly epoch: Epoch }
   /**
-   * Publish this Region with a new epoch, because it was promoted manually, its journal was lost (see `recovered`), or
-   * an edit replaced `previous`.
+   * Publish this Region's endpoint with a new epoch, because it was promoted manually, its journal was lost (see
+   * `recovered`), or an edit replaced `previous`.
    */
   | { readonly kind: 'adopt'; readonly recovered?: string; readonly previous?: PreviousPublication }
-  /** Publish this Region for the first time. */
+  /** Publish this Region's endpoint for the first time. */
   | { readonly kind: 'first' }
   /** Copy another Region's parameter that has a higher epoch and is confirmed by that Region's API. */
   | { readonly kind: 'copy'; readonly parameter: PublishedEndpoint }
@@ -62,7 +65,7 @@ export type HoldReason =
 export interface PlanInput {
   readonly observation: Observation;
   readonly assessed: PassAssessment;
-  /** The state of the claim's owner, if there is a claim. */
+  /** The state of the lock owner, if there is a lock. */
   readonly owner: OwnerState;
   /** The state of the intent's owner, if there is an intent. */
   readonly intentOwner: OwnerState;

@@ -35,7 +35,7 @@ interface PassResult {
   readonly unsettled: Problem | undefined;
   /** Why the key in the cache does not contain the published epoch. */
   readonly unannounced?: Problem | undefined;
-  /** The problems in the Regions that do not follow this Region. */
+  /** The problems in Regions that are out of sync with this one. */
   readonly obstacles?: Causes['obstacles'];
   readonly now: Date;
 }
@@ -87,18 +87,21 @@ const isReportedElsewhere = (
   return problem.reason === 'RecordNotChanged' && hasAlerted && timestampAgeMs(last.at, observation.readAt) < repeatMs;
 };
 
-/** Detects that this Region was published ahead of the API, but ElastiCache kept the old primary. */
+/**
+ * Detects that this Region's endpoint was published before the API confirmed the promotion, and ElastiCache then kept
+ * the old primary.
+ */
 const undonePromotion = ({ observation }: PlannedPass): Problem | undefined => {
   const { here, groups, incident } = observation;
   const intent = latestIntent(incident);
   if (!intent?.publishedAt || !isPromotionReverted(valueIfAnswered(groups.get(here)), intent)) return undefined;
-  // This journal may have missed the new roles. Only a switchover back publishes the old Region without a new
-  // `promotedAt`.
+  // The role change may not have been recorded in this journal. Only a failback republishes the old Region's endpoint
+  // without a new `promotedAt`.
   const { primaryRegion, promotedAt = '' } = highestPublished(observation) ?? {};
   if (primaryRegion === intent.from && promotedAt < intent.publishedAt) return undefined;
   const detail = `${describeRevertedPromotion(intent)}. The first write was at about ${formatTime(intent.publishedAt)}`;
-  // A single stale API response looks the same, until the local nodes are demoted or the old primary republishes
-  // itself.
+  // This is indistinguishable from a stale API response until the local nodes are demoted or the old primary's endpoint
+  // is republished.
   const mayBeStaleView = hasWritableNode(observation) && primaryRegion === here;
   return { reason: 'PromotionUndone', detail, ...(mayBeStaleView && { afterMs: transientMs }) };
 };
@@ -153,14 +156,13 @@ const ignoredOutage = ({ observation, assessed, isClaimed }: PlannedPass, now: D
 };
 
 /**
- * Detects that the automation switch is keeping clients from a new primary. If `AutomationOff` was already paged for
- * something minor before the cutover, its incident will not alert again, so the stranded clients are reported as a
- * separate problem.
+ * Detects that the automation switch is keeping clients from a new primary. An `AutomationOff` incident that was opened
+ * before the cutover will not page again, so clients stuck on the old primary are reported as a separate problem.
  */
 const strandedByPause = (planned: PlannedPass, unsettled: Problem | undefined): Problem | undefined => {
   const move = dueMove(planned);
   if (unsettled?.reason !== 'AutomationOff' || move?.since === undefined) return undefined;
-  // The hourly `AutomationOff` page makes that problem look new, which must not resolve this one.
+  // The hourly reminder resets the `AutomationOff` timestamp. That must not cause this problem to be resolved.
   const isPaged = lastPagedAt(planned.memory, move.reason) !== undefined;
   return isPaged || hadIncidentBefore(planned.memory, unsettled.reason, Date.parse(move.since))
     ? { ...unsettled, reason: move.reason, todo: getProblemDefinition(unsettled).todo }
@@ -168,8 +170,7 @@ const strandedByPause = (planned: PlannedPass, unsettled: Problem | undefined): 
 };
 
 /**
- * If the planned action would move clients, returns the problem that exists until it is applied, and when that problem
- * began.
+ * If the planned action is a cutover, returns the problem to report while the cutover is pending, and its start time.
  */
 const dueMove = ({
   action,
@@ -201,13 +202,13 @@ export const listFailoverReminders = (planned: PlannedPass): readonly Problem[] 
 const lostStandby = ({ observation, assessed }: PlannedPass): Problem[] =>
   assessed.evidence.roles.here === 'SECONDARY' ? toProblems('StandbyDown', standbyDown(observation)) : [];
 
-/** An unreachable Region cannot report its own absence, so the primary does. */
+/** An unreachable Region cannot report that it is down, so the primary reports it. */
 const absentRegions = ({ observation, assessed }: PlannedPass): Problem[] => {
   if (assessed.evidence.roles.here !== 'PRIMARY') return [];
   const { here, groups } = observation;
   const noStandbyProblems = toProblems('NoStandby', noStandby(observation));
-  // While `NoStandby` is active, individual Regions are not paged. They stay in the list so that they are not reported
-  // as resolved.
+  // While `NoStandby` is active, no pages are sent for individual Regions. They stay in the list so that they are not
+  // reported as resolved.
   const regionProblems = (groups.size > 2 ? listUnreachableStandbys(observation) : []).map((of): Problem => {
     const detail = `${here} cannot reach ElastiCache in ${of}`;
     return { reason: 'StandbyAway', of, detail, ...(noStandbyProblems.length > 0 && { isMuted: true }) };
@@ -228,8 +229,7 @@ const readinessProblems = ({ readiness: { obstacles }, observation }: PlannedPas
     .map(([reason, all]) => ({
       reason,
       detail: all.map(({ detail }) => detail).join('; '),
-      // An unreadable shard is not a resync. Its page must arrive before the alarm about checks that cannot read the
-      // cache.
+      // An unreadable shard does not indicate a resync. Page for it before the alarm for failing cache reads fires.
       ...(reason === 'ShardNotReplicated' &&
         findBlindnessReason('SECONDARY', observation.touch) && { afterMs: transientMs }),
     }));

@@ -63,8 +63,8 @@ export const freshLosses = (probe: ProbeMemory | undefined): readonly Loss[] =>
 
 /**
  * Returns the key loss that a secondary has replicated from its primary, because the secondary's Region may create the
- * next backup. Undefined if it has only just become a secondary: an old primary that came back empty has not lost any
- * client data.
+ * next backup. Undefined if it has only just become a secondary: an old primary that restarted with no data has not
+ * lost any client data.
  */
 export const getReplicatedLoss = (
   { observation, memory }: Pick<ObservedPass, 'observation' | 'memory'>,

@@ -23,7 +23,7 @@ export type Adoption = Cooldown & Pick<PublishedEndpoint, 'epoch'>;
 export const newAdoption = ({ observation, memory }: PlannedPass): Adoption | undefined => {
   const { intent } = observation.incident;
   const { promotedAt, separated } = publishedHere(observation) ?? {};
-  // A Region that only republishes itself keeps the earlier `promotedAt`.
+  // A Region that only republishes its own endpoint keeps the earlier `promotedAt`.
   if (!intent || !isReconcile(intent.owner) || promotedAt !== intent.calledAt || separated) return undefined;
   // A Region that was upgraded or has lost its stored state must not report an old promotion.
   if (Date.parse(promotedAt) <= Math.max(memory?.adoptionNotedAt ?? 0, observation.readAt - hourMs)) return undefined;

@@ -21,8 +21,8 @@ const confirmAfterMs = 45_000;
 const localGuards: readonly Guard[] = ['TargetUnfit', 'AutomationOff', 'JournalBehind'];
 
 /**
- * Returns what prevents this Region from taking over. A Region that has just taken over is not reported as unable, even
- * if the others have not detected the takeover yet.
+ * Returns the reason that this Region cannot take over. A Region that has just taken over is not reported as
+ * ineligible, even if the others have not detected the takeover yet.
  */
 export const getLocalInability = (
   evidence: Evidence,
@@ -40,8 +40,8 @@ export const getLocalInability = (
 };
 
 /**
- * Returns what prevents the preferred Region from taking over, according to its response, which includes only
- * persistent problems. If `answer` is undefined, the Region was not queried and its last response applies until it
+ * Returns the reason that the preferred Region cannot take over, according to its response, which includes only
+ * persistent problems. If `response` is undefined, the Region was not queried and its last response applies until it
  * expires.
  */
 export const preferredInability = (

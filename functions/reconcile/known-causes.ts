@@ -37,7 +37,7 @@ const isReplacedCache = ({ observation }: PassFindings): boolean => {
 };
 
 /**
- * Whether every Region that does not follow has paged `AutomationOff`. A Region reports a difference to others only
+ * Whether every Region that is out of sync has paged `AutomationOff`. A Region reports a problem to other Regions only
  * after paging it.
  */
 const isPausePaged = ({ causes: { obstacles } }: PassFindings): boolean =>

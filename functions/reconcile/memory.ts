@@ -41,8 +41,8 @@ export const rememberPass = (pass: PagedPass): ReconcileMemory => {
 };
 
 /**
- * A successor that is known only from DNS has written its endpoint to the DNS record, which this Region is still
- * allowed to change.
+ * If the successor is known only from DNS, it has written its endpoint to the DNS record. That host is stored so that
+ * this Region can still change the record.
  */
 const getSuccessorHost = ({ observation, assessed: { evidence } }: PlannedPass): string[] => {
   const { successor, dns } = evidence;

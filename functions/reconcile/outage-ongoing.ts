@@ -26,7 +26,10 @@ import { successorToPage } from './replaced.ts';
 import { isFreshStart } from './retrigger.ts';
 import { runRequest } from './unsettled.ts';
 
-/** How long after the persistence period runs have to page first: in the Region that takes over, and in the others. */
+/**
+ * How long after the persistence period `Reconcile` waits for a run to page first: in the Region that takes over, and
+ * in the other Regions.
+ */
 export const preferredRegionPagesMs = 2 * minuteMs;
 export const otherRegionPagesMs = 4 * minuteMs;
 
@@ -39,8 +42,8 @@ export const pagesAfterMs = (observation: Observation, evidence: Evidence): numb
   (isFirstInLine(observation, evidence) ? preferredRegionPagesMs : otherRegionPagesMs);
 
 /**
- * Whether this Region is first in line to take over. A preferred Region that is lost or unable to take over is not
- * given time to page first.
+ * Whether this Region is first in line to take over. A preferred Region that is down or ineligible is not given time to
+ * page first.
  */
 export const isFirstInLine = (observation: Observation, evidence: Evidence): boolean => {
   const { here, preferred, preferredUnable } = { ...evidence, ...getPreferredUnable(observation, evidence) };
@@ -118,7 +121,7 @@ const isAnotherTakingOver = (
 };
 
 /**
- * Whether this secondary should take over: the primary appears lost, and no other Region has taken over since the
+ * Whether this secondary should take over: the primary appears to be down, and no other Region has taken over since the
  * outage began.
  */
 const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: AppliedPass, since: number): boolean => {
@@ -169,7 +172,7 @@ const buildOutagePage = (
   if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner)
     return 'RunWillPage';
   const { primary } = evidence.roles;
-  // This pass either publishes the primary or reports a difference that explains why it cannot.
+  // This pass either publishes the primary's endpoint or reports a problem that explains why it cannot.
   if (situation.name === 'unpublished' && primary === region) return 'Publishing';
   const detail = primary && primary !== region ? describeUnpublished(applied, primary) : undefined;
   if (primary && detail) {
@@ -196,7 +199,8 @@ const isCoveredByDifference = ({ problems, assessed, memory }: AppliedPass, sinc
   });
 
 /**
- * Explains that another Region is the primary but is not published. Undefined if a run in that Region would not fix it.
+ * Explains that another Region is the primary but its endpoint is not published. Undefined if a run in that Region
+ * would not fix it.
  */
 const describeUnpublished = ({ observation, assessed }: AppliedPass, primary: Region): string | undefined => {
   // A run cannot be started in an unreachable Region.

@@ -25,7 +25,8 @@ export const nextOutage = (observed: PlannedPass, now: number): Outage | undefin
   // A separated Region monitors its own cluster, and the other Regions only monitor that Region.
   const isWatchedThere = situation.name === 'separated' && evidence.separated !== here && !isUnreachable;
   const isServed = state === 'served' || isWatchedThere;
-  // The role matters too, because a primary whose parameter points to another Region is about to republish itself.
+  // The role matters too, because a primary whose parameter points to another Region is about to republish its own
+  // endpoint.
   const isReplaced =
     (publishedHere(observation)?.primaryRegion ?? here) !== here && evidence.roles.here === 'SECONDARY';
   const before = incident.outage && recordDifferencePage(incident.outage, memory?.standing);
@@ -52,7 +53,7 @@ const isBeforeFirstPublication = ({ action, observation, assessed: { evidence, s
 
 /** A switchover pauses writes before it calls ElastiCache, and a pass detects the change up to a minute later. */
 const fenceMs = 1.5 * minuteMs;
-/** How long clients may wait for a change before a Region that does not know its purpose records an outage. */
+/** How long a change may block writes before a Region that does not know its purpose records an outage. */
 const moveMs = 3 * minuteMs;
 
 /**

@@ -27,7 +27,9 @@ export interface Pass {
 
 /** The state of a pass after observing. */
 export interface ObservedPass extends PlanInput {
-  /** The state in the journal. `memory` is the same, plus any failure that only the warm function remembers. */
+  /**
+   * The state in the journal. `memory` is the same, plus any failure that is only held in the warm function's memory.
+   */
   readonly stored: ReconcileMemory | undefined;
   /** A run that may still be active holds the lock. */
   readonly isClaimed: boolean;
@@ -44,7 +46,7 @@ export interface PlannedPass extends ObservedPass {
 
 /** The state of a pass after applying its action. */
 export interface AppliedPass extends PlannedPass {
-  /** The pass published this Region as the primary, so its observation of the outage is stale. */
+  /** The pass published this Region's endpoint, so its observation of the outage is stale. */
   readonly hasPublished: boolean;
   /** Every problem found, most urgent first. */
   readonly problems: readonly Problem[];
@@ -57,7 +59,7 @@ export interface AppliedPass extends PlannedPass {
 export interface Causes {
   /** A game day's pause, as recorded by the Region that runs the game day. */
   readonly gameDayPause: GameDayPause | undefined;
-  /** The problems in each Region that does not follow this Region. */
+  /** The problems in each Region that is out of sync with this one. */
   readonly obstacles: ReadonlyMap<Region, readonly FailoverBlocker[]>;
 }
 
@@ -91,7 +93,7 @@ export interface DuePage {
 }
 
 /**
- * The failed passes that a warm function remembers. They cannot be stored in the journal, because the journal may be
+ * The failed passes, held in a warm function's memory. They cannot be stored in the journal, because the journal may be
  * what is failing.
  */
 export interface FailureStreak {

@@ -12,8 +12,8 @@ import { isLocalStandalone } from '../state/roles.ts';
 import { hold, holdForWrites, type PlanInput, type ReconcileAction } from './action.ts';
 
 /**
- * Returns the action that replaces `planned` if an edit points clients elsewhere. Clients keep the highest epoch that
- * they have seen, so the correct Region republishes itself with a new epoch, and the others wait for it.
+ * Returns the action that replaces the planned one if an edit points clients elsewhere. Clients keep the highest epoch
+ * that they have seen, so the correct Region republishes its endpoint with a new epoch, and the others wait for it.
  */
 export const planEdits = (input: PlanInput, planned: ReconcileAction): ReconcileAction | undefined => {
   const { observation, assessed } = input;

@@ -55,8 +55,8 @@ const neverTookEffect = ({ observation, intentOwner }: PlanInput, intent: Intent
 };
 
 /**
- * A new primary that lost its keys is published only after the policy's `approval` time, so that an operator can
- * prevent it.
+ * If a new primary has lost its keys, its endpoint is published only after the policy's `approval` time, so that an
+ * operator can prevent it.
  */
 const holdIfEmpty = ({ observation }: PlanInput, intent: Intent): ReconcileAction | undefined => {
   const { here, touch, readAt, datastore } = observation;

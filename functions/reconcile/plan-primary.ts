@@ -53,7 +53,7 @@ const repeatPublication = (observation: Observation): ReconcileAction | undefine
     : undefined;
 };
 
-/** Whether the orchestrator has published this Region with the highest epoch and its actual endpoints. */
+/** Whether the orchestrator has published this Region's actual endpoints with the highest epoch. */
 export const isPublishedCorrectly = (observation: Observation): boolean => {
   const parameter = getEffectiveParameter(observation);
   if (!parameter || !hasHighestEpoch(observation) || highestPublished(observation)?.byHand) return false;

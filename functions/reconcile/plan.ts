@@ -57,7 +57,8 @@ const planLostJournal = (input: PlanInput, unjournaled: Epoch): ReconcileAction 
   // If all Regions agree on the primary, the journal's lost contents do not matter.
   if (isUndisputed(input) && areAllResponding(observation)) return { kind: 'adopt', recovered: detail };
   if (assessed.evidence.roles.here !== 'PRIMARY') return hold('JournalBehind', detail);
-  // No override can publish a primary that does not accept writes. An operator must repair its cluster first.
+  // No override can publish the endpoint of a primary that does not accept writes. An operator must repair its cluster
+  // first.
   if (assessed.situation.name === 'unserved' && !acceptsWrites(observation)) return holdForWrites(observation);
   return hold('JournalBehind', detail, { region: observation.here, override: ['JournalBehind'] });
 };

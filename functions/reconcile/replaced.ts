@@ -14,7 +14,7 @@ import type { PlannedPass } from './pass.ts';
 import { describeAutomationOff } from './unsettled.ts';
 
 /**
- * Returns the epoch to write to the key in this Region's cache, if another Region has published itself as the
+ * Returns the epoch to write to the key in this Region's cache, if another Region has published its endpoint as the
  * successor.
  */
 export const getFencingEpoch = ({
@@ -59,7 +59,7 @@ interface PassResult {
   readonly announced: Epoch | undefined;
 }
 
-/** The differences that a replacement can appear as, depending on what can be read. */
+/** The problems that a replaced primary may be reported as, depending on what can be read. */
 const symptoms: readonly ProblemName[] = ['RolesUnclear', 'Unconfirmed', 'PrimaryUnpublished', 'PrimaryNotAnnounced'];
 
 /**

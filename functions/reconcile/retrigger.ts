@@ -80,8 +80,8 @@ interface OutageObservation {
 }
 
 /**
- * Schedules runs with exponential backoff, which is reset only by a check that shows that the outage has ended.
- * `prospect` is what a run would do now. If it changes to anything other than a hold, the delay drops back to a minute.
+ * Schedules runs with exponential backoff, which is reset only by a check that shows that the outage has ended. If the
+ * expected action of a run changes to anything other than a hold, the delay drops back to a minute.
  */
 export const retrigger = (before: Retrigger | undefined, observed: OutageObservation): Plan => {
   const { outage, mayStart, isReady, prospect = before?.prospect, now } = observed;
@@ -93,7 +93,7 @@ export const retrigger = (before: Retrigger | undefined, observed: OutageObserva
   const sinceMs = lastAttemptAt === undefined ? pauseMs : now.getTime() - Date.parse(lastAttemptAt);
   // An attempt with a future timestamp is invalid, and must not suppress new runs.
   const start = outage === 'seen' && mayStart && (sinceMs >= pauseMs || sinceMs < -minuteMs);
-  // A changed prospect counts as new until a run is started for it.
+  // A changed action counts as new until a run is started for it.
   const storedProspect = isNew && !start ? before?.prospect : prospect;
   const runs = start
     ? { attempts: attempts + 1, lastAttemptAt: now.toISOString() }

@@ -12,7 +12,7 @@ import { describeSwitch, observedAutomation } from '../state/automation-switch.t
 import type { Observation } from '../state/observation.ts';
 import type { Hold, Notice, ReconcileAction } from './action.ts';
 
-/** Returns the difference for a hold. A run in progress is not a difference. */
+/** Returns the problem for a hold. A run in progress is not a problem. */
 export const heldDifference = (observation: Observation, { reason, detail, byRun }: Hold): Problem | undefined =>
   reason === 'RunAtWork' ? undefined : { reason, detail, requests: byRun ? [runRequest(observation, byRun)] : [] };
 
@@ -27,7 +27,8 @@ export const noticeDifference = (observation: Observation, { publishAgain: regio
       };
 
 /**
- * Returns the difference for an action that the automation switch forbids. `undone` describes what the action would do.
+ * Returns the problem for an action that the automation switch forbids, with a description of what the action would
+ * have done.
  */
 export const forbiddenDifference = (
   observation: Observation,
@@ -47,7 +48,7 @@ export const forbiddenDifference = (
   };
 };
 
-/** Returns the difference for a failed action. */
+/** Returns the problem for a failed action. */
 export const failedDifference = (observation: Observation, error: Error): Problem | undefined => {
   const { name: reason, message: detail, cause } = error;
   // Another process holds the lock, such as another `Reconcile` invocation. The next pass will see the result.
@@ -66,7 +67,7 @@ export const failedDifference = (observation: Observation, error: Error): Proble
   const isAwaited = reason === 'RecordNotChanged' && outage !== undefined && pagesSinceEnd(outage).length > 0;
   const failed = { detail, isDaily: false, ...(isTransient && { afterMs: isAwaited ? minuteMs / 2 : transientMs }) };
   if (!isProblemName(reason)) return { ...failed, reason: 'ReconcileFailed', error: reason };
-  // Regions are deployed one at a time. The published cluster may be lost, which only an operator can determine.
+  // Regions are deployed one at a time. The published cluster may be down, which only an operator can determine.
   return reason === 'DeploymentsDiffer'
     ? { ...failed, reason, afterMs: transientMs, requests: [runRequest(observation)] }
     : { ...failed, reason };
@@ -105,7 +106,10 @@ export const resumeAutomationCommands = ({
       ];
 };
 
-/** Builds the request for a manual run that publishes a Region. The default is this Region, without any override. */
+/**
+ * Builds the request for a manual run that publishes a Region's endpoint. The default is this Region, without any
+ * override.
+ */
 export const runRequest = ({ name, here, groups }: Observation, run?: Hold['byRun']): PageRequest => {
   const { region = here, override = [] } = run ?? {};
   const input = { datastore: name, ...(override.length > 0 && { override }) };

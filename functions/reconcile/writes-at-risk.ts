@@ -14,9 +14,9 @@ import { isLocalStandalone } from '../state/roles.ts';
 import type { PlannedPass } from './pass.ts';
 
 /*
- * Detects clusters that acknowledge writes that ElastiCache may discard. Their clients see no errors, so only a page
- * can save those writes. Once paged, such a problem is resolved only by positive evidence, never because something
- * cannot be read.
+ * Detects clusters that acknowledge writes that ElastiCache may discard. Their clients see no errors, so paging an
+ * operator is the only way to save those writes. Once paged, such a problem is resolved only by positive evidence,
+ * never because something cannot be read.
  */
 
 /** Detects that the API reports this Region as a secondary while its nodes still accept writes. */

@@ -13,7 +13,10 @@ import { isLocalStandalone } from '../state/roles.ts';
 import type { PlanInput } from './action.ts';
 import { isUndisputed } from './plan-primary.ts';
 
-/** Whether this Region, which is published and accepts writes, may overwrite a key that points to another Region. */
+/**
+ * Whether this Region, whose endpoint is published and accepts writes, may overwrite a key that points to another
+ * Region.
+ */
 export const mayOverruleKey = (input: PlanInput): boolean =>
   mayAct(input.observation.automation) &&
   doMembersRespond(input.observation) &&

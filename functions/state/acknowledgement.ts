@@ -56,9 +56,9 @@ export const acknowledgedEpochs = (known: AcknowledgementSources): Epoch[] =>
   });
 
 /**
- * Describes what is wrong with this Region's acknowledgement, whose author believes that the cooldown has ended.
- * Undefined if any Region's acknowledgement counts, or if this one is for an earlier epoch and is therefore outdated
- * rather than wrong. A later epoch from a Region whose parameter cannot be read may be correct.
+ * Describes what is wrong with this Region's acknowledgement, because its author believes that the cooldown has ended.
+ * Undefined if any Region's acknowledgement is valid, or if this one is for an earlier epoch and is therefore merely
+ * outdated. A later epoch from a Region whose parameter cannot be read may be correct.
  */
 export const findAcknowledgementMistake = (
   known: AcknowledgementSources,

@@ -8,7 +8,7 @@ import type { Observation } from './observation.ts';
 /** Ordered from the most restrictive to the most permissive. */
 const order: readonly Automation[] = ['off', 'observe', 'approve', 'auto'];
 
-/** A switch that expires later than this is treated as a mistake. */
+/** A switch that expires later than this is treated as invalid. */
 export const maxSwitchDays = 30;
 
 /** The effective automation mode, with a note for operators about the automation switch. */

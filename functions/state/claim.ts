@@ -7,8 +7,8 @@ import type { Policy } from '../contract/policy.ts';
 import { formatDateTime, minuteMs, timestampAgeMs } from '../shared/time.ts';
 
 /**
- * The known state of a claim's owner. `dead`: the owner is proven to be unable to make any more changes. The claim's
- * age only proves this once it exceeds the owner's maximum run time. `ended`: the execution has finished, but its last
+ * The known state of a lock owner. `dead`: the owner is proven to be unable to make any more changes. The lock's age
+ * only proves this once it exceeds the owner's maximum run time. `ended`: the execution has finished, but its last
  * function may keep running for up to a minute.
  */
 export type OwnerState = 'alive' | 'ended' | 'dead' | 'unknown';
@@ -20,13 +20,13 @@ export const isRunOver = (state: OwnerState): boolean => state === 'ended' || st
 const redriveMark = '#';
 
 /**
- * Returns the owner id for a claim: the execution ARN, followed by the redrive number if there is one. A redrive keeps
- * the ARN, so the ARN alone would let a redriven execution use its earlier attempt's claim.
+ * Returns the owner ID for a lock: the execution ARN, followed by the redrive number if there is one. A redrive keeps
+ * the ARN, so the ARN alone would let a redriven execution use its earlier attempt's lock.
  */
 export const getClaimOwner = ({ id, redrive = 0 }: Pick<Execution, 'id' | 'redrive'>): string =>
   redrive === 0 ? id : `${id}${redriveMark}${redrive}`;
 
-/** Returns the owner id for a claim that a `Reconcile` invocation takes. */
+/** Returns the owner ID for a lock that a `Reconcile` invocation takes. */
 export const reconcileOwner = (requestId: string): string => `reconcile/${requestId}`;
 
 export const isReconcile = (owner: string): boolean => owner.startsWith(reconcileOwner(''));
@@ -35,24 +35,24 @@ export const isReconcile = (owner: string): boolean => owner.startsWith(reconcil
 export const ownerExecutionArn = (owner: string): string => owner.split(redriveMark, 1).join();
 
 /**
- * Whether a claim belongs to an earlier attempt of the same execution, before a redrive. Only `OpenIncident` can
- * encounter such a claim, because an execution is only redriven from that state if no attempt got further. The earlier
- * attempt therefore cannot have changed anything but this claim.
+ * Whether a lock belongs to an earlier attempt of the same execution, before a redrive. Only `OpenIncident` can
+ * encounter such a lock, because an execution is only redriven from that state if no attempt got further. The earlier
+ * attempt therefore cannot have changed anything but this lock.
  */
 const isEarlierAttempt = (found: string, owner: string): boolean =>
   found !== owner && ownerExecutionArn(found) === ownerExecutionArn(owner);
 
 /**
- * What a run may do with the claim that it found. `contended`: the owner is only waiting, and this run may take the
- * claim once it would promote.
+ * What a run may do with the lock that it found. `contended`: the owner is only waiting, and this run may take the lock
+ * once it is about to promote.
  */
 export type ClaimStep = 'take' | 'refused' | 'contended';
 
 /**
- * A run may take a claim that is free, its own (including from before a redrive) or owned by a dead run. A yielding
- * claim, whose owner is only waiting, goes to a manual run immediately, and to an automatic run as soon as that run
- * would promote. If the owner's approval request is obsolete (`isMoot`), the claim goes to any run. Any other claim is
- * refused.
+ * A run may take a lock that is free, that it already owns (including from before a redrive), or whose owner is dead. A
+ * lock is preemptible while its owner is only waiting. A manual run takes such a lock immediately, and an automatic run
+ * takes it when it is about to promote. If the owner's approval request is obsolete, any run may take the lock. In all
+ * other cases, the run is rejected.
  */
 export const claimStep = (
   found: Claim | undefined,
@@ -60,7 +60,7 @@ export const claimStep = (
 ): ClaimStep => {
   if (!found || found.owner === owner || isEarlierAttempt(found.owner, owner) || ownerState === 'dead') return 'take';
   if (isMoot) return 'take';
-  // Even a yielding claim means that a run is handling an outage, and a switchover must not start during that time.
+  // Even a preemptible lock means that a run is handling an outage, and a switchover must not start during that time.
   if (!found.yielding || trigger === 'planned') return 'refused';
   return trigger === 'manual' ? 'take' : 'contended';
 };
@@ -69,8 +69,9 @@ export const claimStep = (
 const firstAssessmentMs = 30_000;
 
 /**
- * Whether an automatic run has only just taken the claim, and may still stop or yield. `Reconcile` starts such runs
- * throughout an outage, and one that stops does not send a page, so it must not turn away an operator's run.
+ * Whether an automatic run has only just taken the lock, and may still stop or make it preemptible. `Reconcile` starts
+ * such runs throughout an outage, and they stop without a page, so they must not cause an operator's run to be
+ * rejected.
  */
 export const isUndecided = ({ claim, intent }: Incident, now: Date): boolean =>
   claim !== undefined &&
@@ -80,7 +81,7 @@ export const isUndecided = ({ claim, intent }: Incident, now: Date): boolean =>
   timestampAgeMs(claim.since, now.getTime()) < firstAssessmentMs;
 
 /**
- * Whether the claim belongs to an approval request whose outage has ended. Such a request stays open until it expires,
+ * Whether the lock belongs to an approval request whose outage has ended. Such a request stays open until it expires,
  * and must not block other runs in the meantime.
  */
 export const isApprovalObsolete = ({ claim, approval }: Incident): boolean =>
@@ -94,20 +95,20 @@ export const maxLingerMs = minuteMs;
 
 /**
  * The `TimeoutSeconds` in state-machines/failover.asl.json, which no execution can exceed. Step Functions deletes an
- * execution 90 days after it ends. If Step Functions has no record of an execution and its claim is older than this,
- * the owner is therefore dead.
+ * execution 90 days after it ends. If Step Functions has no record of an execution and its lock is older than this, the
+ * owner is therefore dead.
  */
 export const maxExecutionMs = 180_000_000;
 
 /** Added to the time that a run may wait for the preferred Region, for approval and for its promotion. */
 const slackMs = 10 * minuteMs;
 
-/** Whether a claim is older than any run should need. Operators are then asked to check its owner. */
+/** Whether a lock has been held for longer than any run should need. Operators are then asked to check its owner. */
 export const isOverdue = ({ since }: Pick<Claim, 'since'>, { policy, now }: { policy: Policy; now: Date }): boolean => {
   // If the policy allows separation, a run may request approval twice and wait twice for a change to take effect.
   const rounds = policy.separation === 'approve' ? 2 : 1;
   const heldMs = now.getTime() - Date.parse(since);
-  // A claim cannot start in the future. An operator must check who wrote such a time.
+  // A lock cannot start in the future. An operator must check who wrote such a time.
   const neededMs = preferredTurnMs(policy) + rounds * (policy.approval + policy.promotion) * 1000;
   return heldMs < -maxLingerMs || heldMs > neededMs + slackMs;
 };
@@ -128,7 +129,7 @@ interface RedriveState {
 
 /**
  * Whether the execution was redriven after `OpenIncident` opened the run. A redrive resumes where the run ended,
- * minutes or days later and under the same ARN. By then, the run's claim, evidence and approval are stale.
+ * minutes or days later and under the same ARN. By then, the run's lock, evidence and approval are stale.
  */
 export const isRedriven = ({ run, redrive = 0 }: RedriveState): boolean => redrive !== (run.execution.redrive ?? 0);
 
@@ -153,5 +154,5 @@ export const executionName = (datastore: string, since: Date, attempt?: number):
 
 const isAutomaticName = (name: string): boolean => /-\d{8}T\d{9}Z(-r\d+)?$/.test(name);
 
-/** Creates the claim for an owner that starts working now. */
+/** Creates the lock for an owner that starts working now. */
 export const newClaim = (owner: string, now: Date): Claim => ({ owner, since: now.toISOString(), yielding: false });

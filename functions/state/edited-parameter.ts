@@ -9,9 +9,9 @@ import { hasOtherEndpoints, isReported } from './reported-endpoints.ts';
 import { findLocalMember, isStandalone } from './roles.ts';
 
 /**
- * Determines which of a datastore's endpoint parameters have been edited. A value that ElastiCache contradicts counts
- * as garbled, so no decision uses its host, Region or `separated`. Only its epoch still counts: clients keep the
- * highest epoch that they have seen, so the next publication must outrank it. Everything here is pure.
+ * Determines which of a datastore's endpoint parameters have been edited. A value that ElastiCache contradicts is
+ * treated as invalid, so no decision uses its host, Region or `separated`. Only its epoch still counts: clients keep
+ * the highest epoch that they have seen, so the next publication must outrank it. Everything here is pure.
  */
 
 /** The data that was read to validate the parameters that point to a Region. */
@@ -59,7 +59,7 @@ export const highestCredible = (observation: Observation): PublishedEndpoint | u
 
 const contradicts = (observation: Observation, parameter: PublishedEndpoint, sources: Sources): boolean => {
   const member = sources.members.get(parameter.primaryRegion);
-  // A published separation is kept regardless of the hosts. Without it, the old primary would publish itself again.
+  // A published separation is kept regardless of the hosts. Without it, the old primary would republish its endpoint.
   if (parameter.separated && member && isStandalone(member))
     return isSuspect(observation, parameter) && wasNeverSeparated(observation, parameter.primaryRegion, sources);
   const isDescribed = endpointHosts(member).length > 0 || pointsToNonMember(observation, parameter);

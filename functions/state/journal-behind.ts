@@ -24,10 +24,10 @@ export const isNewName = ({ incident, published }: Pick<Observation, 'incident' 
 
 /**
  * Returns this Region's highest published epoch that its journal never accepted. An epoch is accepted in the journal
- * before it is published, and the journal never forgets one. Such a journal was therefore lost or restored from a
- * backup, and does not show what this Region has started since.
+ * before it is published, and is never removed. If one is missing, the journal was lost or restored from a backup, and
+ * does not show what this Region has started since.
  *
- * Other Regions' epochs prove nothing, because a Region that has just joined or has not copied them yet does not know
+ * Other Regions' epochs prove nothing, because a Region that has just joined or has not copied them yet does not have
  * them. Neither do epochs that an operator published manually, whether in the parameter or in DNS.
  *
  * The result is only valid if the journal was read after the published epochs.

@@ -24,7 +24,7 @@ const skewWithinRegionMs = minuteMs;
 
 /**
  * Whether our own code could have written this intent: its time is not in the future, and only a run records a
- * promotion. Any other intent was written by someone else, and is not a reason to publish this Region.
+ * promotion. Any other intent was written by someone else, and is not a reason to publish this Region's endpoint.
  */
 const isPlausible = (intent: Intent, { readAt }: Observation): boolean =>
   Date.parse(intent.calledAt) <= readAt + skewWithinRegionMs && !(isPromotion(intent) && isReconcile(intent.owner));

@@ -27,8 +27,8 @@ export const chooseRunEpoch = (facts: EpochFacts, override: readonly Guard[]): E
 };
 
 /**
- * Chooses the epoch with which `Reconcile` publishes a Region that it finds to be the primary. Throws like
- * `chooseRunEpoch`.
+ * Chooses the epoch with which `Reconcile` publishes the endpoint of a Region that it finds to be the primary. Throws
+ * like `chooseRunEpoch`.
  */
 export const choosePassEpoch = (facts: EpochFacts): Epoch => {
   const highest = highestEpoch([epochToOutrank(facts), facts.memory?.secondaryAtEpoch]);

@@ -82,7 +82,7 @@ export interface Observation extends DatastoreContext {
           | 'datingSeenAt'
         >)
     | undefined;
-  /** The contents of this Region's journal: the claim, the intent and the highest accepted epoch. */
+  /** The contents of this Region's journal: the lock, the intent and the highest accepted epoch. */
   readonly incident: Incident;
   readonly automation: Automation | 'unreadable';
   /** A note for operators about the automation switch that determines `automation`. */

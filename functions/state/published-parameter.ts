@@ -23,7 +23,7 @@ export const latestPromotionTime = ({ published }: Pick<Observation, 'published'
   return times.length > 0 ? Math.max(...times) : undefined;
 };
 
-/** Returns the endpoint that this Region publishes. Undefined if its parameter is missing, garbled or unreadable. */
+/** Returns the endpoint that this Region publishes. Undefined if its parameter is missing, invalid or unreadable. */
 export const publishedHere = ({ here, published }: Observation): PublishedEndpoint | undefined =>
   valueIfAnswered(published.get(here));
 

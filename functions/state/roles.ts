@@ -69,8 +69,8 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
 };
 
 /**
- * Finds a third Region that has published itself with the highest epoch. It was promoted, even if this Region's view
- * does not show that yet. The old primary and this Region do not count.
+ * Finds a third Region that has published its endpoint with the highest epoch. It was promoted, even if this Region's
+ * view does not show that yet. The old primary and this Region do not count.
  */
 const promotedElsewhere = (observation: Observation, primary: Region | undefined): string[] => {
   const highest = highestEpoch(publishedEpochs(observation));
@@ -79,9 +79,9 @@ const promotedElsewhere = (observation: Observation, primary: Region | undefined
 };
 
 /**
- * Returns the epoch of a Region that published itself after this Region and whose API is not responding. It may be
- * serving clients. Empty if this Region was promoted even later, which is the case if it observed itself as SECONDARY
- * under that epoch and is now PRIMARY.
+ * Returns the epoch of a Region that published its endpoint after this Region did and whose API is not responding. It
+ * may be serving clients. Empty if this Region was promoted even later, which is the case if it observed itself as
+ * SECONDARY under that epoch and is now PRIMARY.
  */
 const unreachableSuccessor = (observation: Observation, memory: RoleMemory | undefined): Epoch[] => {
   const { here, groups, incident } = observation;
@@ -124,8 +124,8 @@ export const isLeaving = (observation: Observation): boolean => {
 };
 
 /**
- * Returns the value that publishes a Region as separated under the highest epoch. One such value is enough: if editing
- * another copy could end the separation, the old primary would publish itself again.
+ * Returns the value that marks a Region as separated under the highest epoch. One such value is enough: if editing
+ * another copy could end the separation, the old primary would republish its endpoint.
  */
 export const publishedSeparation = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined => {
   const highest = highestPublished({ published })?.epoch;

@@ -17,8 +17,8 @@ import { findLocalMember } from './roles.ts';
  */
 
 /**
- * Finds the Region that has replaced, or may have replaced, this Region as the primary. Undefined if this Region was
- * never published.
+ * Finds the Region that has replaced, or may have replaced, this Region as the primary. Undefined if this Region's
+ * endpoint was never published.
  */
 export const findSuccessor = (observation: Observation): Successor | undefined => {
   const { here, incident } = observation;
@@ -29,7 +29,7 @@ export const findSuccessor = (observation: Observation): Successor | undefined =
   return candidates.find((each) => mayHaveReplaced(observation, each.epoch));
 };
 
-/** Whether this Region was a secondary after it published itself with this epoch. */
+/** Whether this Region was a secondary after it published its endpoint with this epoch. */
 export const wasDemoted = (memory: RoleMemory | undefined, own: Epoch | undefined): boolean =>
   own !== undefined && sameEpoch(memory?.demotedUnder, own);
 
@@ -61,8 +61,8 @@ const ownPublications = ({ here, published, recordEpoch, incident }: Observation
 ];
 
 /**
- * Lists indirect evidence of a later epoch, for a Region that publishes itself. If the other Region's parameter can be
- * read, it is authoritative.
+ * Lists indirect evidence of a later epoch, for a Region that publishes its own endpoint. If the other Region's
+ * parameter can be read, it is authoritative.
  */
 const indirectEvidence = (observation: Observation): Successor[] => {
   const { here, published, touch, memory, incident } = observation;

@@ -20,7 +20,7 @@ export const getClusterCondition = ({
   return isRegionUnresponsive ? 'unseen' : 'unknown';
 };
 
-/** Returns the verdict on a Region's cluster, based on a test write. */
+/** Returns the status of a Region's cluster, based on a test write. */
 export const toInUse = (region: Region, availability: CacheAvailability): ClusterInUse => {
   const { detail, refusal } = availability;
   const condition = getClusterCondition(availability);

@@ -33,8 +33,8 @@ export const expiryWarning = (contents: Contents | undefined, { every, isCopy }:
 const intervals: readonly string[] = ['7d', '1d', '12h', '6h', '4h', '2h'];
 
 /**
- * At twice the average TTL, the upper bound is still half of the keys. If all keys have the same TTL, however, none is
- * left by then.
+ * After twice the average TTL, the upper bound is still half of the keys. However, if all keys have the same TTL, they
+ * have all expired by then.
  */
 const getRemedy = (averageTtlMs: number, isCopy: boolean): string => {
   const shorter = intervals.find((every) => intervalMs(every) <= averageTtlMs);

@@ -70,7 +70,7 @@ export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => 
   }[step];
 };
 
-/** The condition that begins the sentence for each step that loses writes. */
+/** Returns the opening clause for steps that lose writes. */
 export const outageCondition = ({ inUse, isUnseen }: StepFacts): string =>
   isUnseen
     ? `If your application is also failing and ${inUse.region} does not recover soon`

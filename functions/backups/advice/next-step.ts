@@ -51,11 +51,11 @@ export const nextCacheStep = ({
   isReplaceable,
   refuge,
 }: CacheOutage): CacheStep => {
-  // No run moves these clients, so waiting for a run would not help.
+  // A restore does not move clients away from a cache that still responds, so waiting for one would not help.
   if (condition === 'refusing') return 'EndRefusal';
   if (isRestoring) return 'AwaitRun';
   if (isStopped) return 'ResumeRestore';
-  // Clients will use that cluster, with or without a run.
+  // Clients will use the cluster once it is created, whether or not a restore runs.
   if (valueIfAnswered(used)?.status === 'creating') return 'AwaitCluster';
   // A rollback begins by deleting the cluster.
   if (isDeleted(used) && isReplaceable && refuge?.status === undefined) return 'ChooseBackup';
@@ -72,8 +72,8 @@ export const isDeleted = (cluster: CacheOutage['used']): boolean =>
   cluster?.outcome === 'answered' && (cluster.value?.status ?? 'deleting') === 'deleting';
 
 /**
- * A run cannot resume with a cluster that has failed or is being deleted. A cutover within the clients' Region needs a
- * second cluster there, or it would point to the failed one.
+ * A run cannot resume with a cluster that has failed or is being deleted. A cutover within the clients' Region also
+ * needs a second cluster in that Region. Otherwise, it would point clients to the failed cluster.
  */
 export const isWorthResuming = (
   stopped: RestoreExecution | undefined,

@@ -45,7 +45,7 @@ export const existingRequest = (
 };
 
 /**
- * A caveat for that request's label, for pages that lack the backups and history that the run uses to evaluate the
- * cluster.
+ * A caveat for the cutover request's label. A page cannot predict the result, because it lacks the backups and history
+ * that the run uses to evaluate the cluster.
  */
 export const mayStopCaveat = '(the run stops if it finds a risk, such as stale data or too few keys)';

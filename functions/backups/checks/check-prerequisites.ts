@@ -95,8 +95,9 @@ const unusableSecret = ({
 };
 
 /**
- * Evaluates the active cluster's response to a Region's secret. If the password is wrong, a restored cluster would get
- * it and reject the password that clients use, or its user group would reject the health check. Pure.
+ * Checks whether the active cluster accepts the password in a Region's secret. If the password is wrong, a restored
+ * cluster would be created with it and would reject clients. With a user group, the cluster would reject the health
+ * check instead. Pure.
  */
 export const stalePassword = ({ id, count }: CountedCluster, region: string): readonly Finding[] => {
   if (count.outcome === 'answered') return [];

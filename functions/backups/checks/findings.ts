@@ -80,11 +80,11 @@ export const describePass = (pass: NonNullable<LastTests['passed']>, now: Date):
 const pageAfterMs = ({ subject }: RestoreFinding): number =>
   ({ testCluster: 2 * hourMs, cluster: dayMs, refuge: hourMs })[subject] ?? 10 * minuteMs;
 
-/** Whether a stored finding has persisted too long to be transient. */
+/** Whether a stored finding has persisted for too long to be transient. */
 export const hasPersisted = (finding: RestoreFinding, now: Date): boolean =>
   finding.since !== undefined && now.getTime() - Date.parse(finding.since) >= pageAfterMs(finding);
 
-/** Maps a subject to another subject whose read its check depends on. */
+/** Maps each finding subject to the subject that must be read before it can be checked. */
 const dependsOn: Readonly<Record<string, string>> = {
   foreignCluster: 'testCluster',
   refuge: 'cluster',
@@ -160,8 +160,8 @@ export const groupPersistentFindings = (
   ].map(([reason, same]) => ({ reason, detail: same.map(formatRestoreFinding).join(' '), findings: same }));
 
 /**
- * Rebuilds the notifier's state from the findings' timestamps. Each pass confirms or resolves a finding, so it was last
- * seen one pass ago. A reason is paged again if it has gained a new finding.
+ * Rebuilds the notifier's state from the findings' timestamps. Every pass confirms or resolves each finding, so a
+ * stored finding was last seen in the previous pass. A reason is paged again if it has a new finding.
  */
 export const toActiveAlerts = (
   before: readonly RestoreFinding[],
@@ -177,8 +177,8 @@ export const toActiveAlerts = (
     .map(([reason, [first]]) => ({ reason, lastSeenAt: lastPassAt, pagedAt: first?.pagedAt }));
 
 /**
- * Returns the findings to store, with the times of their pages, including those whose resolution has not been paged
- * yet.
+ * Returns the findings to store, with the time at which each was paged. Includes resolved findings whose resolution has
+ * not been paged yet.
  */
 export const withPages = (
   findings: readonly RestoreFinding[],

@@ -4,8 +4,9 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Finding } from './findings.ts';
 
 /**
- * A cache whose kind requires proof is *unproven* until a restore test in either Region has loaded its data. Until
- * then, the cache itself is the only copy known to work, so no advice recommends abandoning or deleting it.
+ * Some kinds of cache require a restore test. Such a cache is *unproven* until a test in either Region has loaded its
+ * data. Until then, the cache is the only copy that is known to work, so no advice recommends abandoning or deleting
+ * it.
  */
 
 export const unprovenLine = (name: string): string =>

@@ -4,8 +4,8 @@ import { engineText } from '../restore/engine.ts';
 import type { Finding } from './findings.ts';
 
 /**
- * After an engine upgrade, ElastiCache may reject a restore with the new engine, and the restore then falls back to the
- * backup's engine. That fallback disappears with the next backup, often at night, so the hourly check pages it
+ * After an engine upgrade, ElastiCache may reject a restore with the new engine. The restore then falls back to the
+ * backup's engine. The next backup, which often runs at night, removes that fallback, so the hourly check pages
  * immediately. Pure.
  */
 
@@ -15,11 +15,14 @@ export const isAboutEngine = (finding: Finding): boolean =>
   isBlocking(finding) && ['versions', 'parameterGroup'].includes(finding.subject);
 
 interface Upgrade extends Readonly<Record<'from' | 'to', Engine>> {
-  /** The findings against a restore with the backup's engine. */
+  /** The findings for a restore that uses the backup's engine. */
   readonly withoutUpgrade: readonly Finding[];
 }
 
-/** Adds to each finding about the new engine that the restore can still fall back, if it can. */
+/**
+ * If the restore can still fall back to the backup's engine, adds a note about that to each finding about the new
+ * engine.
+ */
 export const addFallbackNote = (found: readonly Finding[], { from, to, withoutUpgrade }: Upgrade): readonly Finding[] =>
   found.map((finding) =>
     isAboutEngine(finding) && !withoutUpgrade.some(isAboutEngine)

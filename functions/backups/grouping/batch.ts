@@ -7,7 +7,10 @@ export interface Batch {
   readonly moves: DeferredMove[];
 }
 
-/** Sends a cache's individual page and records it in the journal. Until then, the page is due in every pass. */
+/**
+ * Sends a cache's individual page and records it in the journal. The page remains due in every pass until it has been
+ * sent.
+ */
 export type Send = (how: { readonly isQuiet: boolean }) => Promise<unknown>;
 
 /** A cache whose Region is not responding. */

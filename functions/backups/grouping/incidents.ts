@@ -10,8 +10,8 @@ export interface UnreachableCache {
 }
 
 /**
- * Returns the open or new incident that covers the due pages. Undefined if no page is due or only one cache is
- * affected. Open incidents have already been acknowledged, so an outage that none of them lists opens a new one.
+ * Returns the open or new incident that covers the pages that are due. Undefined if no page is due or only one cache is
+ * affected. Open incidents have already been acknowledged, so an outage that they do not list opens a new incident.
  */
 export const findGroupedIncident = (
   caches: readonly UnreachableCache[],

@@ -16,7 +16,7 @@ import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 import { holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
 import type { ClientDeparture } from '../watch/cache-pages.ts';
 
-/** The Region that sends the page, and its caches' other Region. */
+/** The Region that sends the page, and the other Region of the affected caches. */
 export interface RegionPair {
   readonly here: Region;
   readonly there: Region;
@@ -66,7 +66,7 @@ export const regionDownPage = (pair: RegionPair, { incident, caches, now }: Regi
   };
 };
 
-/** The page that is sent when none of the listed caches is still in the paged outage. */
+/** The page that is sent when the outage has ended for all the listed caches. */
 export const regionResolvedPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
   ...incidentFields(pair, incident),
   kind: 'over',

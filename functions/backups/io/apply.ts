@@ -45,8 +45,8 @@ export const applyParameter = async (
 };
 
 /**
- * `CloseRestore` normally pages and records a cutover, but a run may die before that, or an operator may publish
- * manually. Returns whether this function paged the cutover, in which case it may be recorded.
+ * `CloseRestore` normally pages and records a cutover, but the run may crash first, or an operator may publish the
+ * endpoint manually. Returns true if this function paged the cutover, in which case the caller can record it.
  */
 const pageUnreported = async (
   ports: WatchPorts,
@@ -71,7 +71,7 @@ export const repairCopies = async (
   try {
     await publishParameter(ports, { here, datastore: cache, parameter, addsAddresses });
   } catch (error) {
-    // A restore has published since this pass began.
+    // A restore has published a newer value since this pass began.
     if (!(error instanceof Superseded)) throw error;
   }
 };

@@ -41,8 +41,8 @@ export const cacheAvailability = async (
     cluster,
   ]);
   const response = valueIfAnswered(touched);
-  // From another Region, a broken network path looks like a dead cache or shard. The cache's own Region can tell them
-  // apart.
+  // From another Region, a broken network path looks like a failed cache or shard. Only the cache's own Region can
+  // distinguish the two.
   const { wrote, refusal, delegatedTo } = { ...response?.remote };
   const shouldDelegate =
     clusterRegion !== here && wrote === false && refusal === undefined && delegatedTo === undefined;

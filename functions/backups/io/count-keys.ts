@@ -8,7 +8,9 @@ import { isAbsent } from '../parameter/trust.ts';
 import type { CountedCluster, Move } from '../restore/compare-clusters.ts';
 
 interface CountInput extends LocalCache {
-  /** Also attempt a write, because clients may be moved to this cluster and may have left it because it was full. */
+  /**
+   * Also attempt a write. Clients may be moved to this cluster, and they may have left it earlier because it was full.
+   */
   readonly canary?: boolean;
 }
 

@@ -22,7 +22,8 @@ export const createClusterWithFallback = async (
       rejections.push(error);
     }
   }
-  // The page reads the first error code, and the simplest request shows most clearly what the blocker is.
+  // The notification uses the first error code, so list the simplest request first: its error best identifies the
+  // cause.
   const last = rejections.at(-1);
   if (rejections.every(({ message }) => message === last?.message)) throw last;
   throw new ClusterRefused(formatRejections(rejections.toReversed()), { cause: last });

@@ -72,7 +72,7 @@ export const pageDifferences = async (ports: PagingPorts, seen: CompletedCachePa
 };
 
 /**
- * Records that a restore has paged a DNS record that was not updated. `WatchCaches` repeats that page and reports its
+ * Records that a restore has sent a page about a failed DNS update. `WatchCaches` repeats that page and reports its
  * resolution.
  */
 export const recordDnsPage = async (

@@ -21,8 +21,8 @@ import { toClusterHolder } from './records.ts';
 type LineagePorts = Pick<BackupPorts, 'journal' | 'objects'>;
 
 /**
- * Before a run requests its cluster, clears the record that clients used an earlier cluster with the same ID. The run
- * may die before it can record anything else. Never rejects.
+ * Clears the "in use" marker left by an earlier cluster with the same ID. This happens before the run creates its
+ * cluster, because the run may crash before it records anything else. Never rejects.
  */
 export const forgetPredecessor = async (
   ports: RecordPorts,
@@ -74,12 +74,13 @@ export const recordClientArrival = async (
   await shareRestore(ports, settings, restore.cache);
 };
 
-/** Derives `Arrival.movedAt` from the parameter that points to a cluster in this Region. */
+/** Derives the cutover time from a parameter that points to a cluster in this Region. */
 export const getMovedAt = ({ here, cache }: LocalCache, parameter: PublishedEndpoint | undefined): string | undefined =>
   getSpareId(cache, here) && parameter?.promotedAt;
 
 /**
- * Moves the records of restored clusters to the bucket once clients use them, which can happen even if the run died.
+ * Moves a restored cluster's record to the bucket once clients are using the cluster. Clients can cut over even if the
+ * run crashed.
  */
 export const shareRestore = async (ports: LineagePorts, settings: Settings, cache: string): Promise<void> => {
   const subject = getBackedUpEntry(settings, cache);

@@ -47,7 +47,7 @@ interface Departure {
   readonly movedAt?: string | undefined;
 }
 
-/** A healthy Region follows a cutover in its next pass. */
+/** A healthy Region picks up a cutover in its next pass. */
 const followsWithinMs = 1.5 * minuteMs;
 
 /**
@@ -126,8 +126,8 @@ const pageOutage = async (
 };
 
 /**
- * Handles a Region that has no parameter and none to restore, and so cannot attempt a write. If nothing in the other
- * Region responds either, no client can find the cache, and only this Region can report that.
+ * Handles a Region that has neither a parameter nor a recorded value, and so cannot attempt a write. If the other
+ * Region is also unreachable, clients cannot find the cache, and only this Region can report the outage.
  */
 export const pageWithoutParameter = async (
   ports: WatchPorts,

@@ -19,7 +19,7 @@ export const readIsUnproven = async (
   return (await Promise.all(buckets.map((bucket) => objects.list(bucket, proofKey(name))))).flat().length === 0;
 };
 
-/** Saves the report of a test that loaded the data, if the cache requires proof. Idempotent. */
+/** Saves the report of a test that loaded the data, if the cache requires a restore test. Idempotent. */
 export const saveProof = async (
   { objects }: ProofPorts,
   { config, region }: RegionSettings,

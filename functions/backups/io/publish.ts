@@ -88,8 +88,8 @@ export const evaluateCacheParameters = (
 };
 
 /**
- * Resolves the DNS record and its epoch record from this Region. The epoch may be the only trace of what a lost Region
- * published, and DNS resolution does not depend on a control plane.
+ * Resolves the DNS record and its epoch record from this Region. If a Region is down, the epoch may be the only
+ * evidence of what it published. DNS resolution does not depend on a control plane.
  */
 export const resolveRecord = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
@@ -103,8 +103,8 @@ export const resolveRecord = async (
 };
 
 /**
- * Returns the epoch with which the other Region replaced this Region's cluster. While that Region is not responding,
- * DNS is the only evidence of its restore. Undefined if it responds, or if DNS shows no such epoch.
+ * Returns the epoch of a restore in the other Region that replaced this Region's cluster. While that Region is not
+ * responding, DNS is the only evidence of the restore. Undefined if the Region responds, or if DNS has no such epoch.
  */
 export const findSuccessorInDns = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
@@ -136,8 +136,8 @@ export const publishCache = async (
 };
 
 /**
- * Updates a cache's DNS record. A Region that has never copied the parameter does not know the old endpoint and cannot
- * query a lost Region, so it also recognises that endpoint by its host name.
+ * Updates a cache's DNS record. A Region that has never copied the parameter does not know the old endpoint, and cannot
+ * query a Region that is down. The old endpoint is therefore also recognised by its host name.
  */
 export const changeCacheDnsRecord = async (
   ports: Pick<Ports, 'parameters' | 'records'>,

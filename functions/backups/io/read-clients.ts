@@ -15,7 +15,7 @@ import { readAnyCluster } from './recall.ts';
 
 /** Where the parameters point clients, and whether clients can write there. */
 export interface Clients {
-  /** The parameter that nothing contradicts, and a misleading one that clients may be following anyway. */
+  /** The trusted parameter, and an incorrect parameter that some clients may still be using. */
   readonly parameter: PublishedEndpoint | undefined;
   readonly misleading: SuspectParameter | undefined;
   readonly inUse: ClusterInUse;

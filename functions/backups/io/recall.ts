@@ -32,7 +32,7 @@ export const recallParameter = async (
 };
 
 /**
- * Adds the value that this Region's parameter had before a refuted edit. Does not change anything, and never throws.
+ * Adds the value that this Region's parameter had before an invalid edit. Does not change anything, and never throws.
  */
 export const recallEdited = async (
   ports: Pick<Ports, 'parameters'>,
@@ -45,8 +45,8 @@ export const recallEdited = async (
 };
 
 /**
- * For a Region that assumes that its own cluster is the active one. If no stored parameter confirms that, looks for
- * other evidence of a cutover. Does not change anything.
+ * Called when a Region assumes that its own cluster is active. If no stored parameter confirms that, looks for other
+ * evidence of a cutover. Does not change anything.
  */
 export const traceClients = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,

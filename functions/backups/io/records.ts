@@ -59,11 +59,14 @@ export const toClusterHolder = ({ here: region, name, cache }: LocalCache, id: s
   spare: getIdIfSpare(cache, { region, id }),
 });
 
-/** Reads a cluster's paged key losses. `openLoss` identifies the ones that still need a decision. */
+/**
+ * Reads the key losses that were paged for a cluster. `findUnresolvedLoss` identifies the ones that still need a
+ * decision.
+ */
 export const readLosses = async (journal: Journal, holder: ClusterRecordKey): Promise<readonly Loss[]> =>
   (await readClusterRecord(journal, holder)).losses ?? [];
 
-/** Identifies the settings that a test has proven. `warmUp`, `testSchedule` and `spare` do not affect a test. */
+/** Hashes the settings that a test has verified. `warmUp`, `testSchedule` and `spare` do not affect a test. */
 export const settingsHash = ({ restore, access, network }: BackedUpCache, region: string): string => {
   const { warmUp: _, testSchedule: __, spare: ___, ...settings } = { ...restore[region] };
   const text = JSON.stringify([settings, access, network[region]]);

@@ -18,8 +18,9 @@ export const readReleases = async (journal: Journal, cache: string): Promise<Rel
   ReleasesRecord.safeParse(parseJson(await journal.readNote(cache, recordKey))).data ?? {};
 
 /**
- * Updates that record. A Region that only has backups does not run `Reconcile`, so its `TouchCache` is queried instead.
- * Never rejects, because a failure must not hide an outage and the next pass will retry.
+ * Updates the record of the other Region's release. A Region that only has backups does not run `Reconcile`, so its
+ * `TouchCache` is queried instead. Never rejects, because a failure must not hide an outage and the next pass will
+ * retry.
  */
 export const recordReleases = async (
   { clock, functions, journal, log }: Pick<Ports, 'clock' | 'functions' | 'journal' | 'log'>,

@@ -13,7 +13,10 @@ import type { LocalCache } from '../catalog.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import type { RecalledParameters } from '../watch/observation.ts';
 
-/** Each Region records which spares the other Region recognises, because a restore cannot query a lost Region. */
+/**
+ * Each Region records the spare clusters configured in the other Region, because a restore cannot query a Region that
+ * is down.
+ */
 
 const recordKey = 'spares of the other Region';
 
@@ -40,8 +43,7 @@ const fetchSpares = async (
 };
 
 /**
- * Returns the spares that the other Region recognises now, or recognised when it last responded. Does not change
- * anything, and never rejects.
+ * Returns the other Region's current spares, or the last ones it reported. Does not change anything, and never rejects.
  */
 export const findReportedSpares = async (
   ports: Pick<Ports, 'functions' | 'journal'>,
@@ -73,8 +75,9 @@ export const recordSpares = async (
 };
 
 /**
- * Returns the ID of the spare that clients use in this Region, if it has been removed from the configuration. Only a
- * spare has a record under its ID, so an ID that was replaced in `replicationGroups` does not count. Never rejects.
+ * Returns the ID of the spare that clients use in this Region, if it has been removed from the configuration. Only
+ * spares have a record keyed by their ID, so a cluster that was replaced in `replicationGroups` is not mistaken for
+ * one. Never rejects.
  */
 export const findRemovedSpare = async (
   journal: Journal,

@@ -6,8 +6,8 @@ import type { TouchOptions } from '../../state/io/touch-caches.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 
 /**
- * Returns the ports for checking one specific cluster. An IAM token is valid for only one cluster, which is the
- * Region's first by default.
+ * Returns the ports for checking a specific cluster. An IAM token is valid for only one cluster, and by default it is
+ * issued for the Region's first cluster.
  */
 export const withClusterCredentials = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,

@@ -37,7 +37,7 @@ export const watchCache = async (
   await applyParameter(ports, seen, planned);
   const [reported] = await Promise.all([recordSpares(ports, seen), recordReleases(ports, seen)]);
 
-  // The test write uses the parameter, so the rest of the plan comes after the parameter's repair.
+  // The test write uses the parameter, so the parameter is repaired before the rest of the pass is planned.
   const { parameter, confirmed } = planned;
   const availability = parameter && (await cacheAvailability(ports, { ...watched, parameter, remember: true }));
   const pass = { ...seen, ...planned, availability };
@@ -48,7 +48,8 @@ export const watchCache = async (
   await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, config, cache, batch, beganAt });
   // This comes after the pages, so that a rejected write cannot hide an outage.
   if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, seen, confirmed);
-  // The Route 53 control plane may be down for as long as a Region is. Any other failure triggers `caches-unwatched`.
+  // The Route 53 control plane may be unavailable throughout a Regional outage. Any other failure triggers
+  // `caches-unwatched`.
   if (followed.failure !== undefined && classifyCallFailure(followed.failure) !== 'dark') throw followed.failure;
   return plan.outcome;
 };
@@ -81,7 +82,7 @@ const observe = async (ports: WatchPorts, watched: LocalCache): Promise<CacheObs
   return claimsOwnCluster(seen) ? { ...seen, traced: await traceClients(ports, recalled) } : seen;
 };
 
-/** Pages an outage, any differences, and a key loss. */
+/** Sends the pages for outages, problems and key losses. */
 const notify = async (
   ports: WatchPorts,
   pass: CompletedCachePass & PassPlan & WithConfig,

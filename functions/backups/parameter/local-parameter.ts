@@ -23,7 +23,10 @@ interface PublishContext {
   readonly floor?: Epoch | undefined;
   /** The value that clients should have, in case the highest one is an edit. */
   readonly believed?: PublishedEndpoint | undefined;
-  /** Set by a restore. An operator requested it, so it outranks a restore in a Region that cannot be read. */
+  /**
+   * Set by a restore. Because an operator requested it, it takes precedence over a restore in a Region that cannot be
+   * read.
+   */
   readonly move?: Releases;
 }
 

@@ -44,8 +44,8 @@ interface ParameterHistory extends Omit<LocalCache, 'name'> {
 }
 
 /**
- * Returns the value that a refuted edit replaced, if it points to a cluster in this Region. The other Region may not
- * have copied it yet, and its older value would send clients back to the cluster that they left.
+ * Returns the value that an invalid edit replaced, if it points to a cluster in this Region. The other Region may not
+ * have copied that value yet, and its older value would send clients back to the previous cluster.
  */
 export const replacedByEdit = ({ here, cache, values, clusters }: ParameterHistory): EvaluatedParameter | undefined => {
   const isReal = (value: PublishedEndpoint): boolean => {

@@ -26,8 +26,8 @@ export type ParameterVerdict =
   /** A source is not responding. The value is trusted but not copied. */
   | { readonly verdict: 'unknown'; readonly why: string }
   /**
-   * The Region that it points to did not publish it, but its cluster may be real, because that Region's parameter may
-   * have been replaced.
+   * The target Region did not publish this value. The cluster may still be real, because that Region's parameter may
+   * have been overwritten.
    */
   | { readonly verdict: 'disowned'; readonly why: string }
   /**
@@ -75,7 +75,7 @@ export const evaluateCacheParameter = (parameter: PublishedEndpoint, sources: So
 };
 
 /**
- * Whether the host is one that no restore would publish. Any other host may belong to a deleted cluster or to another
+ * Whether a restore could never have published this host. Any other host may belong to a deleted cluster or to another
  * configuration.
  */
 export const isForeign = (parameter: PublishedEndpoint): boolean =>
@@ -133,11 +133,17 @@ const highestFirst = (a: RegionParameter, b: RegionParameter): number =>
 export const isContradicted = (evaluated: EvaluatedParameter): evaluated is ContradictedParameter =>
   evaluated.verdict === 'disowned' || evaluated.verdict === 'refuted';
 
-/** Returns the parameter that determines which cluster clients should use: the highest one that nothing contradicts. */
+/**
+ * Returns the parameter that determines which cluster clients should use: the uncontradicted parameter with the highest
+ * epoch.
+ */
 export const findTrustedParameter = (evaluated: readonly EvaluatedParameter[]): EvaluatedParameter | undefined =>
   evaluated.toSorted(highestFirst).find((each) => !isContradicted(each));
 
-/** Returns a contradicted parameter that no higher one has superseded. Clients that read it still follow it. */
+/**
+ * Returns a contradicted parameter that a higher epoch has not superseded. Clients that read it are still using its
+ * endpoint.
+ */
 export const findMisleadingParameter = (evaluated: readonly EvaluatedParameter[]): SuspectParameter | undefined => {
   const trusted = findTrustedParameter(evaluated);
   return evaluated

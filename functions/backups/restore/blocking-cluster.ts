@@ -65,7 +65,7 @@ const describeUnusedCluster = ({ backup: origin, kind }: ClusterView, backup: st
     origin === backup && isUsed
       ? `${id} exists in ${region}, and clients have changed its data since it was restored`
       : `${id} exists in ${region} and ${origin === undefined ? 'was not created by a restore' : `was restored ${describeOrigin(origin)}`}`;
-  // A wrong parameter may point to either cluster in its Region.
+  // An incorrect parameter may point to either cluster in its Region.
   if (mayHaveClients || misleading?.parameter.primaryRegion === region)
     return print(
       facts.deployment,

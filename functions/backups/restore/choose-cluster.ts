@@ -32,8 +32,8 @@ export interface ChosenCluster extends Candidate {
 }
 
 /**
- * Chooses the cluster that a run works on. A restarted run must choose the same cluster, however far its first attempt
- * got, so a cluster that a restore has already started takes priority over a free ID. Pure.
+ * Chooses the cluster that a run works on. A restarted run must choose the same cluster as its first attempt, so a
+ * partly restored cluster takes priority over a free ID. Pure.
  */
 export const chooseCluster = (choice: ClusterChoiceInput): ChosenCluster => {
   const { request, candidates } = choice;
@@ -42,8 +42,8 @@ export const chooseCluster = (choice: ClusterChoiceInput): ChosenCluster => {
 };
 
 /**
- * Repeating a command must not move the clients back, so with two clusters, only one that is waiting for clients is
- * chosen.
+ * Repeating a command must not move the clients back. If there are two clusters, only a cluster that is awaiting its
+ * cutover is chosen.
  */
 const chooseExisting = (candidates: readonly Candidate[]): ChosenCluster | undefined => {
   const [one, other] = candidates.filter(({ cluster }) => cluster);

@@ -13,11 +13,11 @@ export interface ClientsRead {
   /** The cache's other Region, and whether its Parameter Store is unreachable. */
   readonly there: Region;
   readonly isUnreachable: boolean;
-  /** The result of a test write through the parameter that nothing contradicts. */
+  /** The result of a test write to the trusted parameter's endpoint. */
   readonly written: ClusterInUse | undefined;
-  /** A wrong parameter that some clients follow. */
+  /** An incorrect parameter that some clients are using. */
   readonly misleading: SuspectParameter | undefined;
-  /** The epoch next to the DNS record is higher than that parameter's and points to the other Region. */
+  /** The DNS epoch record has a higher epoch than the trusted parameter, and points to the other Region. */
   readonly isReplaced: boolean;
   /** A cluster in the other Region. Read only if no parameter is found. */
   readonly member: CallResult<MemberView> | undefined;
@@ -41,7 +41,7 @@ export const clusterInUse = ({
       condition: 'unseen',
       detail: `DNS shows that ${there} has taken over, but it is not responding`,
     };
-  // Caches keep serving while the ElastiCache API is failing or slow. A Region counts as lost only if nothing in it
+  // Caches keep serving while the ElastiCache API is failing or slow. A Region counts as down only if nothing in it
   // responds.
   if (written?.condition === 'unseen' && !isUnreachable)
     return { ...written, condition: 'unknown', detail: `${written.detail}, but its Parameter Store is reachable` };
@@ -82,9 +82,9 @@ export const findReasonToStay = (
 };
 
 /**
- * Whether the parameter points to an earlier cluster with the ID that the run restored. A standalone node and the
- * replication group that replaces it have different hosts, so ElastiCache contradicts that parameter, and its clients
- * have no cluster.
+ * Whether the parameter points to an earlier cluster with the same ID as the restored one. A standalone node and the
+ * replication group that replaces it have different hosts. In that case, ElastiCache contradicts the parameter, and its
+ * endpoint no longer exists.
  */
 export const pointsToPredecessor = (run: Run, misleading: SuspectParameter | undefined): boolean => {
   const { region, replicationGroupId: id, inUse } = run;

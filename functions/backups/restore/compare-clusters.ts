@@ -132,7 +132,7 @@ export interface Move {
   readonly leftFor?: string | undefined;
 }
 
-/** The wording that `describeCutoverRisk` uses for `isFarLess`. */
+/** The wording that `describeCutoverRisk` uses for `isUnderHalf`. */
 export const farLess = 'less than half';
 
 /** Returns the risk that an operator must accept before clients are moved, or undefined if there is none. */

@@ -17,9 +17,9 @@ export const chooseSettings = (found: readonly FoundBackup[]): CompleteBackup | 
   };
 
 /**
- * Returns when clients were moved to an empty cache that has no good backup yet. That cache is the last known state, so
- * a request that does not specify a backup starts empty again. Undefined for any other request, or if a good backup is
- * only missing a file.
+ * Returns when clients were moved to an empty cache that has no good backup yet. The empty cache is then the last known
+ * state, so a request that does not specify a backup also creates an empty cluster. Undefined for any other request, or
+ * if a good backup exists but is missing a file.
  */
 export const emptySince = (request: RestoreRequest, found: readonly FoundBackup[]): string | undefined =>
   request.backup !== undefined ||

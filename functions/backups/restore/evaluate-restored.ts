@@ -131,9 +131,9 @@ export const evaluateRestoredShards = (
 };
 
 /**
- * Whether a cluster has enough keys to prove that every file was loaded: less than half of an average file is missing.
- * Missing keys that have or may have a TTL prove nothing. A later test, run right after a backup, will find more of
- * them.
+ * Whether a cluster has enough keys to prove that every file was loaded, meaning that the shortfall is less than half
+ * of an average file. Missing keys that may have a TTL are inconclusive. A test that runs right after a backup will
+ * find more of them.
  */
 const isFullyLoaded = (keys: number, { keys: counted, shards: files }: Manifest): boolean =>
   counted !== undefined && keys > ownKeysPerShard && keys > counted * (1 - 1 / (2 * files.length));

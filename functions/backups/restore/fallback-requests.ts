@@ -53,9 +53,9 @@ export const attemptsWithoutUpgrade = (
       }));
 
 /**
- * Whether a rejection may be due to the engine, tags or log delivery. These share their error codes with other
- * mistakes, so only the codes that are clearly about something else can be ruled out. Capacity may return between two
- * calls, and the cluster must not lose its tags because of that.
+ * Whether a rejection may be due to the engine, tags or log delivery. Their error codes are also used for other errors,
+ * so only clearly unrelated codes can be ruled out. A capacity error is ruled out because capacity may return before
+ * the next attempt, and the cluster would then lose its tags unnecessarily.
  */
 export const mayBeDueToOptionalSettings = (refusal: string): boolean =>
   !/^(Insufficient|(Cluster|Node)\w*Quota|(Cache\w+|User)GroupNotFound|Invalid(UserGroup|VPCNetwork)State)/.test(

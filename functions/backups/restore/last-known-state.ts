@@ -11,8 +11,8 @@ export const getStateSinceBackup = (
     : undefined;
 
 /**
- * Returns the cache's last known state. It cannot be described if its Region is lost or it was deleted, in which case
- * the last check is used instead, or the latest backup for the engine. Pure.
+ * Returns the cache's last known state. A cluster cannot be described if it was deleted or its Region is down. In that
+ * case, the state comes from the last check, and the engine may come from the latest backup. Pure.
  */
 export const getLastKnownState = (
   read: CurrentCluster,

@@ -42,13 +42,13 @@ export interface RestoreFacts {
   readonly mayHaveClients?: boolean;
   /** Another restore of the cache that started earlier. */
   readonly run?: RestoreExecution | undefined;
-  /** The cache requires proof, and none was found. */
+  /** The cache requires a restore test, and none has loaded its data. */
   readonly isUnproven?: boolean;
   /** Present for a test. */
   readonly test?: TestFacts | undefined;
   /** The Region that currently serves clients, if any. */
   readonly servedBy: string | undefined;
-  /** A wrong parameter that some clients follow. */
+  /** An incorrect parameter that some clients are using. */
   readonly misleading?: SuspectParameter | undefined;
   /**
    * For a request with `existing`: the contents of both clusters. Undefined if clients already use the target cluster.

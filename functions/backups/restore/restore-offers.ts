@@ -31,7 +31,7 @@ export interface RestoreResult extends RestoreReport {
   readonly configured?: BackedUpCache | undefined;
   /** The run ended without moving clients, and there was no evidence that they could write. */
   readonly isDown: boolean;
-  /** The error code that their cluster returned at that time, if it still has its data. */
+  /** The error code that the clients' cluster returned at that time, if it still has its data. */
   readonly refusal: string | undefined;
 }
 
@@ -137,7 +137,8 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
       { region, id: result.replicationGroupId },
       why,
     );
-    // The operator requested a cluster without keys, and the cutover would otherwise stop for that reason.
+    // The operator requested an empty cluster. Without `accept`, the cutover would stop because the cluster has no
+    // keys.
     return asked?.empty ? { ...request, input: { ...request.input, accept: true } } : request;
   };
   // The suggested cutover targets the cluster that the report describes.

@@ -166,7 +166,7 @@ const kinds = {
   yielded: 'restoring',
 } as const;
 
-/** Whether a test passed without providing the proof that its cache requires. */
+/** Whether a test passed without verifying the data, for a cache that requires that verification. */
 export const passedWithoutProof = (report: RestoreReport): boolean =>
   getKindTraits(report).needsProof && report.measured?.isDataProven === false;
 
@@ -298,7 +298,7 @@ const getDryRunAdvice = (result: RestoreResult): Advice => {
   return inUse?.condition === 'refusing' ? `${describeRefusalRemedy(inUse.refusal, result)} ${stays}` : stays;
 };
 
-/** `first` comes before the run's notes. */
+/** `leadingFacts` comes before the run's notes. */
 const listFacts = (result: RestoreResult, first: readonly Advice[] = []): readonly Advice[] => {
   const { outcome, reason, obstacles, notes, degraded, keys, endpoint, asked, replicationGroupId: id } = result;
   if (outcome === 'failed') return [storedAdvice(reason)];
@@ -326,8 +326,8 @@ const listFacts = (result: RestoreResult, first: readonly Advice[] = []): readon
 };
 
 /**
- * A report's notes are plain text. This tags the ones that say which data clients get, based on the report's other
- * fields.
+ * A report's notes are plain text. This function uses the report's other fields to tag the notes that describe which
+ * data clients will get.
  */
 const statedNote = ({ asked, dataFrom }: RestoreResult, note: string): Advice => {
   if (asked?.existing || note === emptyLine) return withStatement('AllLost', storedAdvice(note));

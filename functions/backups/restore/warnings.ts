@@ -114,7 +114,7 @@ interface RemoteBackup {
 }
 
 /**
- * ElastiCache loads files only from its own Region, so a backup that has not replicated yet cannot be used. `found`
+ * ElastiCache loads files only from its own Region, so a backup that has not replicated yet cannot be used. `backups`
  * lists the local backups.
  */
 export const newerBackupWarnings = (

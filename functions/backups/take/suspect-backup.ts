@@ -18,8 +18,8 @@ import { mayHaveExpired, ownKeysPerShard } from '../contents.ts';
 type Cache = Pick<BackedUpCache, 'flushedOnPurpose'>;
 
 /**
- * Returns the first key loss that still needs a decision. `good` is the latest good backup, which settles any earlier
- * loss.
+ * Returns the first key loss that still needs a decision. The latest good backup resolves any loss that happened before
+ * it.
  */
 export const openLoss = (
   losses: readonly Loss[],
@@ -50,11 +50,11 @@ export const evaluateBackup = (created: Manifest, history: History): Pick<Writte
   const loss = openLoss(losses ?? [], { cache, good: good.manifest });
   if (loss && Date.parse(takenAt) > Date.parse(loss.since)) {
     const lost = `the check on ${formatDateTime(loss.at)} found that the cache had lost keys`;
-    // The flush page did not open an incident, which is acceptable only if the cache has filled up again.
+    // The page about the flush did not open an incident. That is acceptable only if the cache has filled up again.
     return shrunk ? { doubt: `${shrunk}: ${lost}`, isQuiet: !loss.isFlush } : { doubt: lost, isQuiet: true };
   }
   if (shrunk) return { doubt: shrunk, isQuiet: afterMove };
-  // A good backup would settle a loss permanently.
+  // A good backup would permanently mark the loss as resolved.
   const mayHideLoss = !losses && !afterMove && older.some(({ at, manifest }) => at > good.at && manifest?.doubt);
   return mayHideLoss ? { doubt: 'it follows a suspect backup, and the journal could not be read', isQuiet: true } : {};
 };

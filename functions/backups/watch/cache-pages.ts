@@ -27,7 +27,7 @@ export interface ClientDeparture extends LocalCache {
    * obsolete.
    */
   readonly isEmptied?: boolean;
-  /** The time of the cutover, if this Region learned of it late. Whoever made it may no longer be around. */
+  /** The time of the cutover, if this Region detected it late. The operator who made it may no longer be available. */
   readonly missedAt?: string | undefined;
   /** The open incidents of the outage that the cutover ends. */
   readonly open: readonly AlertKey[];
@@ -172,7 +172,7 @@ type ObservedCache = LocalCache & { readonly published?: RecalledParameters['pub
 /** A parameter that `WatchCaches` can neither confirm nor repair. */
 export interface UnconfirmedParameter extends ObservedCache {
   readonly doubted: SuspectParameter;
-  /** The cluster that clients should use, according to the parameters that nothing contradicts. */
+  /** The cluster that clients should use, according to the trusted parameters. */
   readonly believed: Cluster | undefined;
   /** The result of a write through this Region's parameter, if it has one. */
   readonly availability: Pick<Availability, 'state'> | undefined;

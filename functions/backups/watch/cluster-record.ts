@@ -84,8 +84,9 @@ const detectLoss = (
 };
 
 /**
- * Returns the record while the cluster is being replaced. If clients have left, the replacement starts with different
- * data, which is not a loss. If they are waiting for it, only a restore brings back their keys.
+ * Returns the record to store while the cluster is being replaced. If clients have left the cluster, its replacement
+ * starts with different data, which is not a key loss. If they still point to it, only a restore can recover their
+ * keys.
  */
 export const applyReplacement = (
   held: ClusterRecord,
@@ -119,7 +120,7 @@ export const hasMovedClients = ({ restore, published }: RestoreState): boolean =
   published?.record !== undefined && (!restore.existing || (published.record.promotedAt ?? '') >= restore.openedAt);
 
 /**
- * Returns the record after a run has moved clients to the cluster, which counts as a decision on its earlier key
+ * Returns the record after a run has moved clients to the cluster. The cutover resolves the cluster's earlier key
  * losses.
  */
 export const applyCutover = (

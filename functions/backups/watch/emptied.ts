@@ -1,9 +1,9 @@
 import type { ShardContents } from '../../contract/lineage.ts';
 
 /**
- * Lists the shards that came back empty between two checks. A cache without a standby has no heartbeat, so a restarted
- * node is recognised by a new replication stream and far fewer keys. A failover within the Region changes only the
- * stream.
+ * Lists the shards that restarted with no data between two checks. A cache without a standby has no heartbeat, so a
+ * restarted node is recognised by a new replication stream and far fewer keys. A failover within the Region changes
+ * only the stream.
  */
 export const emptiedShards = (before: readonly ShardContents[], now: readonly ShardContents[]): readonly string[] => {
   const ended = before.filter(({ stream }) => !now.some((each) => each.stream === stream));

@@ -46,7 +46,7 @@ export interface CacheObservation extends RecalledParameters {
   /** The ID of the spare that clients use, if it is no longer in the configuration. */
   readonly removedSpare?: string | undefined;
   readonly copies: Copies;
-  /** Read only if this Region would publish its own cluster. */
+  /** Read only if this Region would publish its own cluster's endpoint. */
   readonly traced?: CutoverTraces;
   readonly now: Date;
 }

@@ -8,7 +8,7 @@ import type { LocalCache } from '../catalog.ts';
 import type { CountedCluster } from '../restore/compare-clusters.ts';
 import type { CacheAvailability } from './observation.ts';
 
-/** The facts that a page has about the options for recovering from an outage. */
+/** The recovery options that are known when an outage page is sent. */
 export interface RecoveryOptions {
   readonly used?: CacheOutage['used'];
   /**

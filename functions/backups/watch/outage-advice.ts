@@ -128,8 +128,8 @@ const toLargerNodes = ({ name, cache, published, availability }: AdviceInput): r
 const restoringSteps: readonly CacheStep[] = ['CompareClusters', 'ClearRefuge', 'CorrectFindings', 'Restore'];
 
 /**
- * A responsive Region may be unable to create a cluster, and applications may be unable to leave it. The page therefore
- * also suggests the Region that a restore does not use by default.
+ * A Region that still responds may be unable to create a cluster, and applications may be unable to reach the other
+ * Region. The page therefore also suggests a restore in the non-default Region.
  */
 const withOtherRegion = (
   guidance: Guidance & { readonly todo: Advice },
@@ -212,7 +212,7 @@ const adviseOnExistingCluster = (seen: AdviceInput): Guidance => {
     };
   const cluster = { region: refuge, id, kind: unused?.kind };
   const deletion = isEmpty(held) ? buildDeleteCommand(cluster) : buildDeleteWithSnapshot(cluster, now);
-  // Only a run can check whether the cache is proven.
+  // Only a run can check whether the cache has passed a restore test.
   const mayDelete = canRestore && (!getKindTraits(cache).needsProof || unused?.backup !== undefined);
   const restoreDryRun = {
     ...dryRunRequest(name, refuge, 'Otherwise, to see what a restore would require'),

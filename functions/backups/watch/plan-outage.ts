@@ -38,7 +38,7 @@ export const planOutage = (
   // A cluster that rejects the orchestrator's credentials is responding again. Leaving the outage open would hide the
   // next one.
   const isServed = state === 'served' || isAuthRejected;
-  // The clients' Region pages about itself. Another Region pages only if that Region cannot.
+  // The clients' Region pages for its own outage. The other Region pages only if the clients' Region cannot.
   const isDown = published === here ? state === 'unserved' : isRegionUnresponsive;
   if (!isServed && !isDown) return { to: from };
   // A restore ended the outage during this pass, so the pass checked the cluster that clients have left.
@@ -81,8 +81,8 @@ const planDown = (to: Outage, { stopped, now }: Pick<OutageCheck, 'stopped' | 'n
   const { cause, told, downSince } = to;
   // `trackOutage` sets `downSince` for every failed check.
   const since = Date.parse(String(downSince));
-  // The on-call engineer believes that the cache still has its data, or is waiting for a restore. A stopped execution
-  // does not send its own page.
+  // Both changes need a new page, because the on-call engineer believes that the cache still has its data or that a
+  // restore is running. A stopped execution does not send its own page.
   const changes = cause?.refusal === undefined ? [cause?.since, stopped?.stoppedAt] : [];
   const unreported = changes.filter((time) => time !== undefined).filter((time) => told.every(({ at }) => at < time));
   const opensNewIncident = unreported.some((time) => now - Date.parse(time) >= unavailableForMs);

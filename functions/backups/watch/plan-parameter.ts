@@ -33,7 +33,7 @@ export interface ParameterPlan {
   readonly arrivedFrom?: Cluster;
   /** A parameter that is neither confirmed nor repaired. */
   readonly unconfirmed?: Pick<UnconfirmedParameter, 'doubted' | 'believed'>;
-  /** The reason that this Region, which has lost its parameter, does not publish its own cluster. */
+  /** The reason that this Region does not publish its own cluster's endpoint after losing its parameter. */
   readonly unpublished?: string;
 }
 
@@ -85,9 +85,9 @@ const differs = (old: PublishedEndpoint | undefined, value: PublishedEndpoint): 
   !(old && samePublished(old, value));
 
 /**
- * Returns the value that this Region should publish: the trusted parameter, if it is confirmed. If that points to this
- * Region's cluster, it gets the cluster's current endpoints and an epoch above every edited one. If nothing is
- * published anywhere, the home Region publishes first. Undefined if nothing may be published.
+ * Returns the value that this Region should publish, or undefined if it must not publish anything. The value is the
+ * trusted parameter, if that is confirmed. A value that points to this Region's cluster gets the cluster's current
+ * endpoints and an epoch higher than any edited value. If no Region has a parameter, the home Region publishes first.
  */
 const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefined => {
   const { here, cache, judged, noted, traced, removedSpare, now } = seen;

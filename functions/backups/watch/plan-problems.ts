@@ -37,7 +37,7 @@ export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] 
       'Fix the secret or the command permissions of its user. Until then, an outage of this cache may go undetected.';
     found.push({ reason: 'PrimaryOutOfReach', detail: availability.detail, todo, afterMs: transientMs });
   }
-  // A Region that could restore the cache is unreachable and cannot report that itself.
+  // An unreachable recovery Region cannot report that it is down, so this Region reports it.
   const of = getRecoveryRegion(cache, here);
   if (isServing && cache.restore[of] && published.get(of)?.outcome === 'dark') {
     const detail = `Parameter Store in ${of} is not responding to ${here}, and a restore in that Region depends on it`;

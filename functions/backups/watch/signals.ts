@@ -37,7 +37,7 @@ const classifyFailure = ({ here, there, write, member }: CacheReadings): TestWri
   const detail = `a write ${write.delegatedTo ? `in ${there} itself` : `to ${there}`} failed: ${why}`;
   // The orchestrator's credentials were rejected, or its function was too slow. Neither shows what clients can do.
   if (write.refusal !== undefined || write.cutShort === 'working') return { outcome: 'inconclusive', detail };
-  // The cache's own Region pages an outage on this evidence, so its response counts in this Region too.
+  // The cache's own Region treats this evidence as an outage, so a write that was delegated to it counts here too.
   if (there === here || write.delegatedTo) return { outcome: 'refused', detail };
   return { outcome: isCutOff(write) ? 'cutOff' : 'inconclusive', detail };
 };

@@ -74,8 +74,8 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
 };
 
 /**
- * Another run may have taken the claim while this run was waiting for approval. If that run is only waiting, the
- * approved run takes the claim back. `accept` checks that no newer request has replaced the approved one.
+ * Another run may have taken the lock while this run was waiting for approval. If that run is only waiting, the
+ * approved run takes the lock back. `accept` checks that no newer request has replaced the approved one.
  */
 const claimExclusively = (
   { journal, clock }: PromotionPorts,
@@ -90,9 +90,9 @@ const claimExclusively = (
 
 /**
  * No run may promote this Region while it is being separated, regardless of waivers. The promotion's journal record
- * would overwrite the separation's, and the separated cluster would never be published. After an hour, the decision is
- * left to an operator. The member's status proves nothing, because ElastiCache may report `associated` until the
- * cluster has left.
+ * would overwrite the separation's, and the separated cluster's endpoint would never be published. After an hour, the
+ * decision is left to an operator. The member's status proves nothing, because ElastiCache may report `associated`
+ * until the cluster has left.
  */
 const stopWhileSeparating = (
   { observation: { here, incident }, evidence: { change } }: PromotionDecision,

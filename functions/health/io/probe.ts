@@ -32,7 +32,7 @@ export type ProbeSubject = DatastoreContext & Pick<Config, 'fewerWakes'>;
 
 /** The result of a check, for a caller that may need to start a run. */
 interface CheckResult {
-  /** The start of the current unbroken series of bad checks. Undefined if there is none. */
+  /** The start of the current series of consecutive failed checks. Undefined if there is none. */
   readonly badSince: number | undefined;
   /** The published primary could not be reached, although it responded to the previous check's test write. */
   readonly isCutOff: boolean;
@@ -41,8 +41,8 @@ interface CheckResult {
 /**
  * Performs one `Probe` check. While this Region is PRIMARY, the check writes the heartbeat. While it is SECONDARY, the
  * check reads whether data is arriving and whether the primary is reachable. The result is stored in the journal and
- * published as metrics. `ProbeRan` is counted last, and only if the check was not blind, because a blind observer is no
- * better than none. With `fewerWakes`, a blind check also counts while an incident is open for its cause.
+ * published as metrics. `ProbeRan` is counted last, and only if the check was complete, because an incomplete check
+ * cannot detect an outage. With `fewerWakes`, an incomplete check also counts while an incident is open for its cause.
  */
 export const checkOnce = async (ports: CheckPorts, subject: ProbeSubject, timer: Timer): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
@@ -174,9 +174,9 @@ const touch = async (
 };
 
 /**
- * Writes the heartbeat while the ElastiCache API is failing, if this Region publishes itself as the primary. A Region
- * may lose its API minutes before its cache. Without heartbeats, those minutes would count as lost writes, and
- * `LossAboveLimit` would block the automatic failover.
+ * Writes the heartbeat while the ElastiCache API is failing, if this Region's parameter points to its own cluster. A
+ * Region's API may fail minutes before its cache does. Without heartbeats, those minutes would count as lost writes,
+ * and `LossAboveLimit` would block the automatic failover.
  *
  * The parameter may be stale, in which case a replica rejects the write. For the same reason, the response is not used
  * as evidence.

@@ -31,7 +31,7 @@ const getNoStandbyReason = ({ datastores }: Config, name: string): ProblemName =
 
 /**
  * Returns the problems of a pass, with the loss of the last standby marked as urgent. With `fewerWakes`, that Region's
- * return does not open an incident, so its loss must. Reads the journal only when the page is due. Never rejects.
+ * recovery does not open an incident, so its failure must. Reads the journal only when the page is due. Never rejects.
  */
 export const withLostStandby = async (ports: ReadPorts, pass: PassInput): Promise<readonly Problem[]> => {
   const { config, name, found, standing = [] } = pass;
@@ -49,12 +49,12 @@ export const withLostStandby = async (ports: ReadPorts, pass: PassInput): Promis
 };
 
 /**
- * A lost Region opens only one incident, however many datastores and caches it hosted. The first affected entry in the
- * configuration opens it, unless an outage already has. An entry that cannot be read counts as not yet reported.
+ * A Regional outage opens only one incident, however many datastores and caches it affects. The first affected entry in
+ * the configuration opens it, unless an outage already has. An entry that cannot be read counts as not yet reported.
  */
 const isLossReported = async ({ journal }: ReadPorts, pass: PassInput & { since: string }): Promise<boolean> => {
   const { config, name, since, movedAt } = pass;
-  // After a restore away from a lost Region, this Region detects that loss from its very first pass.
+  // After a restore away from a Region that is down, this Region detects the outage from its first pass.
   if (movedAt !== undefined && isSameLoss(movedAt, since)) return true;
   const all = [...Object.keys(config.datastores), ...Object.keys(config.backups ?? {})];
   for (const earlier of all.slice(0, all.indexOf(name))) {

@@ -68,7 +68,7 @@ export const notifyProblems = async <T extends Problem>(
 };
 
 /**
- * Stores the active alerts in the `Reconcile` journal item, together with the `rest` of that item. Writes only if
+ * Stores the active alerts in the `Reconcile` journal item, together with the remainder of that item. Writes only if
  * something changed.
  */
 export const createAlertStore = (

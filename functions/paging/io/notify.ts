@@ -69,8 +69,8 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
 };
 
 /**
- * `Reconcile` may have recorded a switchover's write pause as an outage, and paging would make that record stick. Never
- * rejects.
+ * `Reconcile` may have recorded a switchover's write pause as an outage, and paging would make that record permanent.
+ * Never rejects.
  */
 const discardSwitchoverPause = async (
   { journal }: PagingPorts,

@@ -38,8 +38,8 @@ export const listRegionsWhereAll = (
   );
 
 /**
- * Warns that no listed service may be able to use a cluster. Returns undefined if no service is listed, or if one has
- * running tasks in a responsive Region that hosts the cluster or has a path to it.
+ * Warns that none of the listed services may be able to use a cluster. Returns undefined if no service is listed, or if
+ * a service can use it. That requires running tasks in a responsive Region that hosts the cluster or has a path to it.
  */
 export const serviceWarning = (cache: ReachConfig, query: ReachQuery): string | undefined => {
   const { stage, to } = query;
@@ -61,8 +61,8 @@ export const regionsWithoutPath = (cache: ReachConfig, query: ReachQuery): reado
   );
 
 /**
- * Describes `regionsWithoutPath` if gdf has read the services. The state `follows` does not prove that a task can reach
- * its endpoint.
+ * Describes the Regions without a path, if gdf has read the services. The state `follows` does not prove that a task
+ * can reach its endpoint.
  */
 export const describeServicesWithoutPath = (cache: ReachConfig, query: ReachQuery): string | undefined => {
   const regions = query.services ? regionsWithoutPath(cache, query) : [];

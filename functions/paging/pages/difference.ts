@@ -95,7 +95,7 @@ export const recoveredPage = (
 
 /**
  * The page for a promotion that `Reconcile` completed because the run ended before it could page. `lostKeys` is the
- * evidence that the new primary came back empty.
+ * evidence that the new primary restarted with no data.
  */
 export const finishedPage = (
   {
@@ -152,7 +152,7 @@ export const finishedPage = (
   };
 };
 
-/** The page for a Region that was promoted outside the orchestrator and then published by `Reconcile`. */
+/** The page for a Region that was promoted outside the orchestrator, after `Reconcile` has published its endpoint. */
 export const adoptedPage = (
   { availability, ...context }: PageContext,
   { epoch, ...cooldown }: Cooldown & { readonly epoch: Epoch },

@@ -16,7 +16,7 @@ import { toSentence, withFullStop } from '../../shared/sentence.ts';
 import { formatUpperBound } from '../../shared/time.ts';
 import { statedTime } from './figures.ts';
 
-/** The availability of a Region that was just published, after a test write passed on every shard. */
+/** The availability of a Region whose endpoint was just published, after a test write passed on every shard. */
 export const servedBy = (region: Region, dns?: DnsClients): Availability => ({
   state: 'served',
   detail: `${region} is the primary, and a test write succeeded`,
@@ -142,8 +142,8 @@ export const mayBePartition = (evidence: Evidence): boolean =>
   getSourceVerdict(evidence, 'clientView') !== 'down';
 
 /**
- * Describes the risks when replication has stopped or a shard is lost but the primary Region may still respond. In a
- * network partition, failing over does harm. If the primary's nodes are lost, waiting does harm.
+ * Describes the risks when replication has stopped or a shard is down but the primary Region may still respond. In a
+ * network partition, failing over loses writes. If the primary's nodes have failed, waiting may lose all the data.
  */
 export const riskLines = (evidence: Evidence): string[] => {
   const { here, roles, dataArriving, target } = evidence;

@@ -95,8 +95,8 @@ export const reminderPage = (
 };
 
 /**
- * The page for an outage that ended without a run reporting why. `moved` is the Region that was published as the
- * primary during the outage.
+ * The page for an outage that ended without a run reporting why. `moved` is the Region whose endpoint was published
+ * during the outage.
  */
 export const outageEndedPage = (
   facts: OutageFacts & {

@@ -28,7 +28,7 @@ export const problemsResolvedPage =
     };
   };
 
-/** The key is correct again, but its clients still remember the false epoch. */
+/** The key is correct again, but its clients have cached the false epoch. */
 const getFollowUpTask = (reason: string): Advice | undefined =>
   reason === 'PrimaryNotAnnounced (false epoch)'
     ? 'If you have not already done so, restart the clients that follow the key, and restart each proxy without its epoch file.'

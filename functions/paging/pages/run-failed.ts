@@ -94,8 +94,8 @@ export const helpPage = (facts: HelpPageInput): Page => {
 };
 
 /**
- * After a successful promotion, clients move as soon as this Region is published, unless another Region has replaced
- * it.
+ * After a successful promotion, clients move as soon as this Region's endpoint is published, unless another Region has
+ * replaced it.
  */
 const getMove = ({ region: to, error, intent }: HelpPageInput): Page['move'] => {
   if (error.Error === 'AnotherRegionPromoted' || !(hasMoved(error) || isVerified(intent))) return undefined;
@@ -160,7 +160,7 @@ const isInProgress = ({ error, state }: HelpPageInput): boolean =>
 const hasMoved = ({ Error: name }: CaughtError): boolean =>
   name === 'PrimaryTakesNoWrites' || name === 'PrimaryCameBackEmpty';
 
-/** Whether this Region was already the primary, so the run only had to publish it. */
+/** Whether this Region was already the primary, so the run only had to publish its endpoint. */
 const isAdoption = (intent: HelpPageInput['intent']): boolean => intent !== 'unreadable' && intent?.kind === 'adopt';
 
 /**
@@ -256,7 +256,7 @@ const mayNeedSeparation = (
 };
 
 /**
- * The AWS CLI command that promotes a Region's member without the orchestrator. `Reconcile` publishes the Region
+ * The AWS CLI command that promotes a Region's member without the orchestrator. `Reconcile` publishes the endpoint
  * afterwards.
  */
 export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>

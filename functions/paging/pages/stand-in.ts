@@ -4,8 +4,8 @@ import { lacksOnlyUnconfigured } from '../../decision/confirmations.ts';
 import { describeConfirmingSources } from '../../decision/guards.ts';
 
 /**
- * Whether an approval only substitutes for a confirmation that is not configured. With such a configuration, every
- * approval does. Calling that an override would teach approvers to ignore real overrides.
+ * Whether an approval only substitutes for a confirmation source that is not configured. With such a configuration,
+ * this is true of every approval. Calling it an override would teach approvers to ignore real overrides.
  */
 export const isStandIn = (guard: Guard, evidence: Evidence): boolean =>
   guard === 'TooFewConfirmations' && evidence.trigger === 'automatic' && lacksOnlyUnconfigured(evidence);

@@ -23,7 +23,7 @@ interface AnnounceRequest {
   readonly isCertain: boolean;
 }
 
-/** The key's value afterwards. `awaited` lists the Regions that prevented the key from being created. */
+/** The key's value afterwards, and the Regions that prevented the key from being created. */
 interface AnnounceResult {
   readonly announcement: Announcement;
   readonly awaited: readonly Region[];
@@ -32,8 +32,9 @@ interface AnnounceResult {
 /**
  * Points the key in this Region's cache to the published primary. Never rejects.
  *
- * The key is not created while another Region reports that it does not announce. That Region would not update the key
- * in a failover and, before 0.3.0, would mistake an emptied cache that contains the key for a cache with data.
+ * The key is not created while another Region reports that it does not have `announcePrimary`. That Region would not
+ * update the key in a failover. Before 0.3.0, it would also mistake an emptied cache that contains the key for a cache
+ * with data.
  */
 export const announce = async (
   ports: AnnouncePorts,

@@ -43,8 +43,8 @@ export const raiseFlagInstead = async (
 /**
  * Raises or deletes the flag during a `Reconcile` pass, if this Region is the takeover Region. Never rejects.
  *
- * This does not take the claim, because a run would have to wait for the claim if S3 hung. Instead, each pass corrects
- * whatever an earlier pass did based on an outdated observation.
+ * This does not take the lock, because a run would have to wait for it if S3 hung. Instead, each pass corrects any
+ * change that an earlier pass made based on an outdated observation.
  */
 export const reconcileFlag = async (
   ports: Pick<Ports, 'clock' | 'flags' | 'parameters'>,

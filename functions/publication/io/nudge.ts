@@ -6,10 +6,10 @@ import { attempt } from '../../shared/call-result.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 
 /**
- * Starts `Reconcile` in these Regions immediately, and returns the Regions that were reached. A failed nudge is only
- * logged, because `Reconcile` runs every minute anyway.
+ * Starts `Reconcile` in these Regions immediately, and returns the Regions that were reached. A failure is only logged,
+ * because `Reconcile` runs every minute anyway.
  *
- * With `datastore`, the pass only covers that datastore. If a whole Region goes down, each datastore's run nudges the
+ * With `datastore`, the pass only covers that datastore. If a whole Region goes down, each datastore's run triggers the
  * other Regions separately.
  */
 export const nudge = async (

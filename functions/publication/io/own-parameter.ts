@@ -17,9 +17,9 @@ interface Publication extends DatastoreContext {
 
 /**
  * Builds the parameter that this Region publishes under an intent's epoch, with endpoints freshly read from
- * ElastiCache. Throws unless this Region is currently the only PRIMARY in its own view, or is ahead of that view,
- * because only the actual state is published. A cluster that has left its Global Datastore is published as separated,
- * but only if the separation was requested under this intent or is already published.
+ * ElastiCache. Only the actual state is published, so this throws unless this Region is the only PRIMARY in its own
+ * view or is ahead of that view. A cluster that has left its Global Datastore is published as separated, but only if
+ * the separation was requested under this intent or is already published.
  */
 export const buildOwnParameter = async (
   { clock, topology }: Pick<Ports, 'clock' | 'topology'>,

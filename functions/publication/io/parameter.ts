@@ -44,9 +44,8 @@ const maxUnseen = 10;
  * Writes this Region's parameter and returns its version. Idempotent.
  *
  * Parameter Store has no compare-and-set. Instead, the version that a write returns must directly follow the version
- * that was read. Otherwise there was another writer, so that writer's versions are read, and any with a higher epoch is
- * written again. As a result, a higher epoch with real endpoints is either never overwritten or is restored
- * immediately.
+ * that was read. Otherwise there was another writer. Its versions are then read, and any with a higher epoch is written
+ * again. As a result, a higher epoch with valid endpoints is either never overwritten or is restored immediately.
  */
 export const publishParameter = async (ports: PublishPorts, publication: Publication): Promise<number> => {
   try {
@@ -131,7 +130,7 @@ const currentVersion = (
 ): { parameter: PublishedEndpoint; version: number } | undefined => {
   const parsed = parsePublished(read, parameter.datastore);
   if (read.outcome !== 'answered') throw new PublicationFailed(`the parameter could not be read: ${read.detail}`);
-  // Garbled text, such as a manual edit, has no epoch to respect and is replaced.
+  // Unparsable text, such as a manual edit, has no epoch and is replaced.
   if (parsed.outcome !== 'answered' || !parsed.value || !read.value) return undefined;
   if (compareEpochs(parsed.value.epoch, parameter.epoch) > 0) throw superseded(parsed.value, parameter);
   return { parameter: parsed.value, version: read.value.version };

@@ -28,8 +28,8 @@ export const announceSuccessor = async (ports: ReconcilePorts, planned: PlannedP
   const touch = isUnread ? await touchCaches(ports, { here, name, datastore, ...cache }) : observation.touch;
   const found = getAnnouncement(touch);
   if (!found || !hasWritableNode({ touch, probe })) return found?.epoch;
-  // An operator who sends clients back to this Region derives the epoch from the clock. A false epoch would keep
-  // clients here forever.
+  // When an operator sends clients back to this Region, the new epoch is derived from the clock. It could never outrank
+  // a false epoch, which would keep clients here forever.
   const isCertain = found.epoch?.region === here && isAheadOfClock(found.epoch, observation.readAt);
   const { announcement } = await announce(ports, observation, { cache, found, published, isCertain });
   return announcement.epoch;

@@ -86,7 +86,7 @@ const describeAction = ({ action, observation }: Work, ahead: PublishedEndpoint 
   return ahead ? 'the plain parameters need to be written' : 'the DNS record needs to be updated';
 };
 
-/** Updates the plain parameters to match `ahead`, and the DNS record to match `parameter`. */
+/** Updates the plain parameters and the DNS record, each to match the value that is given for it. */
 const repair = async (
   ports: ReconcilePorts,
   work: Work,
@@ -167,7 +167,8 @@ const acceptIntent = async (
 };
 
 /**
- * Publishes this Region with an intent's epoch: first the parameter, then the key in the cache, then the DNS record.
+ * Publishes this Region's endpoint with an intent's epoch: first the parameter, then the key in the cache, then the DNS
+ * record.
  */
 const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undefined): Promise<void> => {
   if (!intent) return;

@@ -8,7 +8,7 @@ import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
 import { emptiedSince } from '../outage-ended.ts';
 import type { AppliedPass, Pass, ReconcilePorts } from '../pass.ts';
 
-/** The outage state that difference pages depend on. */
+/** The outage state that problem pages depend on. */
 export interface OutageStatus {
   /** When the outage began. Undefined if there is no current outage. */
   readonly since: string | undefined;

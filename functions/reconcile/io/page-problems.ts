@@ -75,7 +75,7 @@ export const pageEmptied = async (
     if (loss) await recordLoss(loss);
     return readAt;
   }
-  // An old primary that came back empty is about to resync from the new one, so clients have not lost anything.
+  // An old primary that restarted with no data is about to resync from the new one, so clients have not lost anything.
   const isInUse = evidence.roles.here === 'PRIMARY' && ['served', 'moving'].includes(situation.name);
   const { availability } = situation;
   if (!emptied || !isInUse) return applied.memory?.emptiedNotedAt;

@@ -168,8 +168,8 @@ const page = async (ports: ReconcilePorts, pass: Pass, applied: AppliedPass): Pr
 };
 
 /**
- * A pass that was started by one of these waits skips all of them. Otherwise, two Regions that wait for each other
- * would never stop.
+ * A pass that was started by one of these waits skips all of them. Otherwise, two Regions could keep triggering each
+ * other indefinitely.
  */
 const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: ObservedPass): Promise<void> => {
   if (follows) return;

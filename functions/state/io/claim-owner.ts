@@ -4,9 +4,9 @@ import type { OwnerState } from '../claim.ts';
 import { isReconcile, maxExecutionMs, maxLingerMs, ownerExecutionArn } from '../claim.ts';
 
 /**
- * Determines whether a claim's owner is still running. An execution is dead in two cases: Step Functions reports that
- * it ended long enough ago that its last function cannot still be running, or Step Functions has no record of it and
- * the claim is older than any execution can be. `Reconcile` has no execution, but Lambda stops it at its timeout.
+ * Determines whether a lock owner is still running. An execution is dead in two cases: Step Functions reports that it
+ * ended long enough ago that its last function cannot still be running, or Step Functions has no record of it and the
+ * lock is older than any execution can be. `Reconcile` has no execution, but Lambda stops it at its timeout.
  */
 export const ownerState = async (
   { executions, clock }: Pick<Ports, 'executions' | 'clock'>,
@@ -29,9 +29,9 @@ export const ownerState = async (
 };
 
 /**
- * Like `ownerState`, for callers that run again within a minute. If the call fails, the error is logged and the result
- * is `unknown`, so that nothing else fails. `OpenIncident` does not use this. It fails and is retried instead, because
- * one throttled call must not cause a run to be refused.
+ * Like `readOwnerState`, for callers that run again within a minute. If the call fails, the error is logged and the
+ * result is `unknown`, so that nothing else fails. `OpenIncident` does not use this. It fails and is retried instead,
+ * because one throttled call must not cause a run to be rejected.
  */
 export const ownerStateOrUnknown = async (
   ports: Pick<Ports, 'executions' | 'clock' | 'log'>,

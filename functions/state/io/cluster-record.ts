@@ -19,7 +19,7 @@ export const hasClusterRecord = async (journal: Journal, cluster: ClusterRecordK
 export const readClusterRecord = async (journal: Journal, cluster: ClusterRecordKey): Promise<ClusterRecord> =>
   ClusterRecord.safeParse(parseJson(await journal.readNote(cluster.cache, journalKey(cluster)))).data ?? { shards: [] };
 
-/** Updates the record of a cluster. Writes nothing if the record is unchanged or `change` rejects. */
+/** Updates the record of a cluster. Writes nothing if the record is unchanged or `update` rejects. */
 export const updateClusterRecord = async (
   journal: Journal,
   cluster: ClusterRecordKey,

@@ -11,7 +11,8 @@ interface ReleaseQuery extends Pick<Observation, 'here' | 'published'> {
 
 /**
  * Asks the other Regions whether they derive cutover epochs from the clock, and returns the state to store. The
- * previous answer is kept for a Region that does not respond, and an unreachable Region is not queried. Never rejects.
+ * previous response is kept for a Region that does not respond, and an unreachable Region is not queried. Never
+ * rejects.
  */
 export const queryReleases = async (
   usesClockEpochsIn: (region: Region) => Promise<boolean>,

@@ -15,8 +15,8 @@ export const readPublishedIn = async (
 ): Promise<PublishedResult> => parsePublished(await parameters.read(region, names.endpointParameter(name)), name);
 
 /**
- * Reads the parameter in every member Region concurrently. An unreachable Region costs no more than its timeout. `own`
- * is the read of the local parameter, if the caller has already started it.
+ * Reads the parameter in every member Region concurrently. An unreachable Region costs no more than its timeout.
+ * `localRead` is the read of the local parameter, if the caller has already started it.
  */
 export const readPublished = async (
   ports: Pick<Ports, 'parameters'>,

@@ -201,7 +201,7 @@ export const lowerFence = async (ports: FencePorts, subject: DatastoreContext, f
 };
 
 /**
- * Checks at the end of a switchover that the marker is on every shard of the new primary. Retries until `end` while any
+ * Checks at the end of a switchover that the marker is on every shard of the new primary. Retries until `deadline` while any
  * shard is not responding.
  */
 export const proveFence = async (
