@@ -45,8 +45,8 @@ type OnRepeatedKey = (line: string, file: string) => void;
 const warnAboutDuplicateKey: OnRepeatedKey = (line, file) => terminal.say({ text: `${file}: ${line}`, style: 'warn' });
 
 /**
- * Reads the selected configuration. Throws `UsageError` if it is invalid or belongs to a different deployment than the
- * one specified.
+ * Reads the selected configuration. Throws `UsageError` if it is invalid or does not belong to the specified
+ * deployment.
  */
 export const readSelectedConfig = async (
   { config: specifiedFile, deployment }: ConfigChoice,

@@ -3,8 +3,8 @@ import { shortLine } from '../functions/contract/plain-line.ts';
 import { UsageError } from './usage-error.ts';
 
 /**
- * Returns `input` if it is one of `words`. Otherwise, throws `UsageError` that suggests the closest match or lists all
- * choices.
+ * Returns `input` if it is one of `choices`. Otherwise, throws `UsageError` that suggests the closest match or lists
+ * all choices.
  */
 export const requireOneOf = (noun: string, input: string, words: readonly string[]): string => {
   if (words.includes(input)) return input;

@@ -57,7 +57,7 @@ export const openSession = async (connection: Connection): Promise<Session> => {
     profile,
     isSandbox: sandbox === true,
   });
-  // Try the witness Region first, because it is not the Region whose outage prompted the user to run gdf.
+  // Try the witness Region first, because it is the least likely to be the Region that is down.
   const regions = [config.witness ?? [], config.regions.toReversed()].flat();
   const aws = await connectToAws(connection, regions);
   if (!sandbox) assertExpectedAccount(await readAccount(aws, regions), { account: config.account, profile });

@@ -42,7 +42,7 @@ export class GlobalDatastoreWitness extends Construct {
 
 /**
  * Allows describing the clusters in their own Regions, and the same IDs in this Region. No cluster in this Region has
- * such an ID, but any response shows that the witness itself can reach an API.
+ * such an ID, but any response shows that the witness itself can reach the ElastiCache API.
  */
 const describeMembers = (context: RegionContext): Grant => {
   const members = Object.values(context.config.datastores).flatMap(({ replicationGroups }) =>

@@ -10,7 +10,7 @@ import { UsageError } from '../usage-error.ts';
  */
 export const simulatedConfigPath = '/_sandbox/played';
 
-/** A sandbox modifies the configuration that it is given: it substitutes its own endpoints, and `--tls` enables TLS. */
+/** A sandbox modifies its configuration: it substitutes its own endpoints, and `--tls` enables TLS. */
 const SimulatedSetup = z.object({
   config: Config,
   /** The hash of the configuration before these changes. */

@@ -107,7 +107,7 @@ const seemsUp = ({ notes, cluster }: CacheRegion): boolean => {
   return notes.outcome === 'answered' && (isUsable(status) || status === 'modifying');
 };
 
-/** Evaluates the active cluster from its own Region's records. Undefined if no parameter points to a cluster. Pure. */
+/** Evaluates the active cluster from the records in its Region. Undefined if no parameter points to a cluster. Pure. */
 export const evaluateActiveCluster = (reading: CacheState): ClusterInUse | undefined => {
   const [verdict, inUse] = [evaluateActiveRegion(reading), clusterInUse(reading)];
   const id = inUse && idIfNeeded(reading.cache, inUse);
@@ -132,7 +132,8 @@ const evaluateActiveRegion = (reading: CacheState): ClusterInUse | undefined => 
 };
 
 /**
- * Finds the ongoing outage of the active cluster. A record counts only while `WatchCaches` is able to close it. Pure.
+ * Finds the ongoing outage of the active cluster. An outage record is ignored if `WatchCaches` is not running to close
+ * it. Pure.
  */
 export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | 'now'>): Outage | undefined => {
   const own = regions.find(({ region }) => region === regionInUse(regions));
@@ -147,7 +148,8 @@ export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | '
 };
 
 /**
- * Finds a paged key loss that still needs an operator's decision. Without a backup, there is nothing to decide. Pure.
+ * Finds a key loss that was paged and still needs an operator's decision. Without a backup, there is nothing to decide.
+ * Pure.
  */
 export const findOpenKeyLoss = ({ cache, follows, regions, good }: CacheState): Loss | undefined => {
   const holders = regions.filter(({ region }) => follows !== undefined || region === regionInUse(regions));

@@ -17,7 +17,7 @@ import type { CacheState } from './read-cache.ts';
 
 type ClusterLookup = Pick<CacheState, 'cache' | 'regions'>;
 
-/** The cluster that the highest epoch points clients to. Undefined if no parameter could be read. */
+/** Returns the cluster in the parameter with the highest epoch. Undefined if no parameter could be read. */
 export const clusterInUse = ({ cache, regions }: ClusterLookup): Cluster | undefined => {
   const parameter = withHighestEpoch(regions.map(({ published }) => valueIfAnswered(published)));
   return parameter && getPublishedCluster(cache, parameter);

@@ -56,8 +56,8 @@ interface CacheReadiness extends LastCheck<RestoreFinding> {
 }
 
 /**
- * Evaluates each Region that is configured to restore the cache or would have to. Backups, tests and clusters reflect
- * the current state. Everything else comes from the last check. Pure.
+ * Evaluates each Region that is configured for restores, and the recovery Region even if it is not. Backups, tests and
+ * clusters reflect the current state. Everything else comes from the last check. Pure.
  */
 export const evaluateCacheReadiness = (reading: CacheState): readonly CacheReadiness[] => {
   const recoveryRegion = getRecoveryRegion(reading.cache, regionInUse(reading.regions));
@@ -148,7 +148,7 @@ const isStateVerified = (reading: CacheState): boolean =>
   isCacheWritable(reading) && listUnreadRegions(reading.regions).length === 0;
 
 /**
- * Until gdf has verified otherwise, the blocking cluster may be the one that clients use or the last one that has the
+ * Until gdf has verified the state, assume that clients use the blocking cluster or that it has the only copy of the
  * data.
  */
 const withSafeTodo = (finding: RestoreFinding, reading: CacheState): RestoreFinding => {
@@ -179,7 +179,7 @@ const findLinkFailure = (region: Region, { regions }: CacheState): string | unde
   return reportingRegion && `${reportingRegion} cannot reach this Region (StandbyAway), so new backups may not arrive`;
 };
 
-/** Only the recovery Region can report the loss of the active Region. */
+/** Only the recovery Region can report that the active Region is down. */
 const findMonitoringFailure = (read: CacheRegion, { follows, now }: CacheState): string | undefined =>
   follows === undefined && isUnwatched(read, now)
     ? 'the caches-unwatched alarm is not OK, so this Region might not report an outage. See that alarm in the runbook.'
@@ -253,8 +253,8 @@ export const expiryNotes = ({ good, cache, follows }: CacheState): readonly stri
   expiryWarning(good, { every: cache.every, isCopy: follows !== undefined });
 
 /**
- * The expiry warnings for a single cache. If expiry is unknown, this says so, because no output would look like good
- * news. Pure.
+ * Formats the expiry warnings for one cache. Unknown expiry is reported explicitly, because empty output would suggest
+ * that there is no risk. Pure.
  */
 export const expiryLines = (reading: CacheState): readonly Line[] => {
   const { name, good } = reading;

@@ -54,8 +54,8 @@ export const isCacheHealthy = (reading: CacheState): boolean =>
   isCacheWritable(reading) && areAllServicesCurrent(reading.services);
 
 /**
- * The failback options printed after the warning about missing connectivity. No check can detect an application that
- * cannot reach its cache.
+ * Lists the failback options that follow the warning about missing connectivity. No check can detect that an
+ * application cannot reach its cache.
  */
 export const failbackOptions = (reading: CacheState, flags: string): readonly string[] => {
   const { name, cache, regions } = reading;
@@ -75,8 +75,8 @@ export const failbackOptions = (reading: CacheState, flags: string): readonly st
 };
 
 /**
- * The dry-run command that fails a cache back with its current data while its old cluster still exists in the home
- * Region. Pure.
+ * Returns the dry-run command for a failback with the current data. Applies only while the old cluster still exists in
+ * the home Region. Pure.
  */
 export const freshFailbackCommand = (reading: CacheState, flags: string): string | undefined => {
   const { name, cache, regions, run } = reading;

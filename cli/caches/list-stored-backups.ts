@@ -16,7 +16,7 @@ export interface RegionBackups {
   readonly found: CallResult<readonly FoundBackup[]>;
 }
 
-/** Lists the backups in both Regions, and marks the same ones as suspect that a restore would. Never rejects. */
+/** Lists the backups in both Regions, and marks suspect backups in the same way as a restore. Never rejects. */
 export const listStoredBackups = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],

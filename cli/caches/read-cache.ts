@@ -85,7 +85,7 @@ export interface CacheState {
   readonly regions: readonly CacheRegion[];
   /** The last good backup in either Region. */
   readonly good?: Manifest | undefined;
-  /** The cache requires a restore test, and neither Region has a record that one passed. */
+  /** The cache requires a restore test, and neither Region has recorded a passing test. */
   readonly isUnproven?: boolean;
   /** The oldest restore that is still running. */
   readonly run?: RestoreExecution | undefined;
@@ -202,7 +202,7 @@ export const createRestoreLister = (session: Session): Restores =>
     list: (region, status) => session.withTimeout(region, restores(session.world(region)).list(region, status)),
   });
 
-/** The Region that the highest epoch points clients to. Undefined if no parameter could be read. Pure. */
+/** Returns the Region in the parameter with the highest epoch. Undefined if no parameter could be read. Pure. */
 export const regionInUse = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
   withHighestEpoch(regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
 

@@ -21,8 +21,8 @@ export interface RemainingCache {
 }
 
 /**
- * Builds one command for each group of caches that move the same way. The command lists the caches, because `--all`
- * might include others. Pure.
+ * Builds one command for each group of caches that need the same options. The command lists the caches by name, because
+ * `--all` might include others. Pure.
  */
 export const buildCacheExitCommands = (caches: readonly RemainingCache[]): readonly Advice[] =>
   caches.flatMap(({ name, way }) => {

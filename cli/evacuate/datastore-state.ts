@@ -35,7 +35,7 @@ export const hasLeft = (from: Region, primaries: readonly Region[]): boolean =>
 
 /**
  * Selects the specified datastores, in the given order. By default, selects all datastores that may be in `from`, are
- * moving out of it, or are `returning`. Pure.
+ * moving out of it, or are in `returningNames`. Pure.
  */
 export const selectDatastoresToMove = (
   states: readonly DatastoreState[],
@@ -52,8 +52,8 @@ export const selectDatastoresToMove = (
       );
 
 /**
- * Finds a run that a new run in `to` must not preempt. A manual run would take the lock from a run that is waiting for
- * evidence or approval, which is appropriate only if it overrides the guard that the other run is waiting on. Pure.
+ * Finds a run that a new run in `to` must not preempt. A manual run takes the lock from a run that is waiting for
+ * evidence or approval. That is appropriate only if it overrides the guard that is blocking the waiting run. Pure.
  */
 export const findBlockingRun = (
   runs: readonly OpenRun[],

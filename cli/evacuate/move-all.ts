@@ -147,7 +147,10 @@ const awaitResult = (
  */
 export const maxConcurrentMoves = 5;
 
-/** The switchovers in an evacuation. Those in `atWork` were started by an earlier evacuation that was interrupted. */
+/**
+ * The switchovers in an evacuation. Any that are already in progress were started by an earlier, interrupted
+ * evacuation.
+ */
 interface Switchovers<Move> {
   readonly atWork: readonly Move[];
   readonly waiting: readonly Move[];

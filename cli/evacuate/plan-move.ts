@@ -108,6 +108,9 @@ const describeMissingTarget = (session: Session, { datastore, groups }: Datastor
   return `no Region can take over (${unread.join('; ') || `its members are ${members}`})`;
 };
 
-/** Whether a datastore blocks a planned evacuation. A run that is only waiting is handling an outage. Pure. */
+/**
+ * Whether a datastore blocks a planned evacuation. A waiting run blocks it, because that run is handling an outage.
+ * Pure.
+ */
 export const blocksEvacuation = (plan: Plan): boolean =>
   plan.step === 'hold' || plan.step === 'fail' || (plan.step === 'skip' && plan.run.state !== 'works');

@@ -40,7 +40,7 @@ export const readDatastoreState = async (
 };
 
 /**
- * Finds a datastore's open run in a Region. Also returns undefined if the read fails, which is safe because the lock
+ * Finds a datastore's active run in a Region. Also returns undefined if the read fails, which is safe because the lock
  * still prevents a second run.
  */
 export const readOpenRun = async (

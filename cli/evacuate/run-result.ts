@@ -15,8 +15,8 @@ export type EvacuationRunResult =
       readonly execution: string;
       readonly outcome: Outcome;
       /**
-       * The only thing that the run did not update is the DNS record, and either clients do not depend on it or the
-       * operator allowed stale DNS.
+       * The run updated everything except the DNS record. That is acceptable, because clients do not depend on the
+       * record or the operator allowed stale DNS.
        */
       readonly isRecordExcused?: true;
     }

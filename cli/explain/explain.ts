@@ -50,7 +50,7 @@ const toJson = ({ kind, title, names: [name], under, page, anchor }: Entry) => (
   link: `docs/${page}${anchor === undefined ? '' : `#${anchor}`}`,
 });
 
-/** The runbook states this once at the top, where someone who reads a single section would miss it. */
+/** The runbook explains its example names only at the top, so a reader of one section needs this notice. */
 const exampleNotice = (text: string, deployment: string | undefined): readonly Line[] => {
   if (!/\b(sessions|catalog|us-(east|west)-\d)\b/.test(text)) return [];
   const notes = [

@@ -33,8 +33,8 @@ const findByName = (entries: readonly Entry[], name: string): readonly Entry[] =
 };
 
 /**
- * Matches the prefix of a pasted subject. It must be in capitals or followed by punctuation, or "test the page" would
- * match.
+ * Matches the prefix of a pasted subject. The prefix must be in capitals or be followed by punctuation. Otherwise,
+ * "test the page" would match the `TEST` prefix.
  */
 const findBySubjectPrefix = (entries: readonly Entry[], query: string): readonly Entry[] =>
   entries.filter(({ kind, title }) => {

@@ -53,7 +53,7 @@ for name in $removed; do
   if has "$datastores" "$name"; then stop "$name is in this export: remove it from the configuration and export again."; fi
 done`;
 
-/** Credentials that can deploy a stack but cannot list its resources are still allowed to deploy. */
+/** The script still deploys if the credentials are not allowed to list the stack's resources. */
 const check = (
   account: string,
 ): string => `# Adds each deployed datastore to $kept or $lost. The stack has one TouchCache function per datastore.

@@ -59,8 +59,8 @@ export const readRuns = async (session: Session, wanted: RunQuery) => {
 };
 
 /**
- * Reads the latest runs in a Region. Only these are described, because runs in progress share the quota for that call.
- * https://docs.aws.amazon.com/step-functions/latest/dg/service-quotas.html
+ * Reads the latest runs in a Region. It calls DescribeExecution only for these, because runs in progress share the
+ * quota for that call. https://docs.aws.amazon.com/step-functions/latest/dg/service-quotas.html
  */
 const readLatestRuns = async (
   session: Session,

@@ -56,8 +56,8 @@ const runLines = (runs: readonly Run[], now: number): readonly Line[] =>
   );
 
 /**
- * Repeats the latest run, because the first rows may have scrolled out of view. A held run must not hide a failover
- * that ran at the same time.
+ * Repeats the latest run, because the first rows may have scrolled out of view. It skips blocked runs, which could hide
+ * a failover that ran at the same time.
  */
 const latestRunLine = (runs: readonly Run[], now: number): Line | undefined => {
   const run = runs.find(({ outcome }) => outcome !== 'held' && outcome !== 'planned') ?? runs[0];

@@ -39,7 +39,7 @@ const listEndpoints = (cache: string, cluster: Cluster): readonly (readonly [str
   const { ConfigurationEndpoint: configuration, NodeGroups: [shard] = [] } = cluster.group;
   const toEntries = (member: CacheHost['member'], hosts: readonly (string | undefined)[]) =>
     hosts.flatMap((host) => (host ? [[normalizeHost(host), { cache, cluster, member }] as const] : []));
-  // A node's role can change, so its clients are given the host that accepts writes.
+  // A node's role can change, so node endpoints are mapped to the host that accepts writes.
   const writers = [configuration?.Address, shard?.PrimaryEndpoint?.Address, ...(cluster.nodeHosts ?? [])];
   return configuration
     ? toEntries('configuration', writers)

@@ -14,7 +14,8 @@ export const getClusterId = ({ group }: Cluster): string => group.ReplicationGro
 
 /**
  * Derives a name for each cluster from its ID. A name never equals a datastore name, and never begins with another name
- * plus a hyphen. Pass all clusters in the account, so that names do not depend on which caches the user selects. Pure.
+ * followed by a hyphen. Pass all clusters in the account, so that names do not depend on which caches the user selects.
+ * Pure.
  */
 export const assignCacheNames = (clusters: readonly Cluster[], datastores: readonly string[]): readonly Candidate[] => {
   const assigned = new Map<Cluster, string>();

@@ -26,7 +26,7 @@ export interface ParameterReference {
   readonly cache: string;
   readonly member: string;
   /**
-   * Whether the reference specifies a version, another Region or another account, in which case it would not track this
+   * Whether the reference specifies a version, another Region or another account. Such a reference does not track this
    * Region's endpoint.
    */
   readonly isPinned: boolean;

@@ -95,9 +95,10 @@ export const composeConfig = (
   // Only failovers use a witness or request approval.
   const failsOver = found.length > 0;
   const witness = failsOver && chooseWitness(answering.filter((region) => !regions.includes(region)));
-  // A deployed Region may run a release that does not maintain the key, and its owner has not asked for a new key.
+  // An existing deployment may run a release that does not maintain the key, and adding a key to its caches must be
+  // opt-in.
   const announceSetting = isDeployed ? {} : { announcePrimary: true };
-  // The owner of an existing deployment has not asked to change who is paged or who can approve.
+  // Do not change who is paged or who can approve in an existing deployment.
   const onCall = isDeployed
     ? {}
     : { wakeOnCompositeAlarms: false, fewerWakes: 'grouped' as const, ...(failsOver && { approveInConsole: true }) };
@@ -108,7 +109,7 @@ export const composeConfig = (
     ...(witness && { witness }),
     pageTo: [],
     ...onCall,
-    // Enabling it on an existing deployment would delete that deployment's logs and roles.
+    // Enabling `compact` on an existing deployment would delete its logs and roles.
     ...(!isDeployed && { compact: true }),
     datastores: Object.fromEntries(
       found.map((each) => [uniqueName(each, all), { ...buildDatastore(each, { records, users }), ...announceSetting }]),
@@ -132,7 +133,7 @@ const chooseWitness = (regions: readonly string[]): string | undefined =>
 
 export const idsOrPlaceholder = (ids: readonly string[]): string[] => (ids.length > 0 ? [...ids] : [initPlaceholder]);
 
-/** The functions run in the cluster's network, truncated to Lambda's limits on subnets and security groups. */
+/** The functions run in the cluster's network. The subnet and security group lists are truncated to Lambda's limits. */
 export const functionsNetwork = ({ vpc, subnets, securityGroups }: Network): DatastoreInput['network'][string] => ({
   vpc: vpc || initPlaceholder,
   subnets: idsOrPlaceholder(subnets.slice(0, lambdaVpcLimits.subnets)),

@@ -48,7 +48,7 @@ const comments: Readonly<Record<string, string>> = {
 export const peeringNote =
   "You do not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint. In that case, omit `ecsServices` unless a service reads the failover parameters. If the VPCs are peered, set `reachesOthers` in each `network`.";
 
-/** Useful optional settings. They are written as comments below the setting that is used as their key. */
+/** Useful optional settings. Each list is written as comments below the setting with the same key. */
 const optionalSettings: Readonly<Record<string, readonly string[]>> = {
   pageTo: [
     'pager: true, // Adds a topic for PagerDuty. It receives only actionable alerts.',

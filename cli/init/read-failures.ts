@@ -13,8 +13,8 @@ export interface ReadFailure {
 const maxListedRegions = 5;
 
 /**
- * Returns one line per unreadable resource, listing each cause once. If a line only counts Regions that may have
- * caches, it also lists the Regions in `reached` that were read. Pure.
+ * Returns one line per unreadable resource, listing each cause once. If there are too many failed Regions to list, the
+ * line gives their count and lists the Regions that were read successfully. Pure.
  */
 export const describeReadFailures = (
   all: readonly ReadFailure[],

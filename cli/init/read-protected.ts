@@ -70,8 +70,8 @@ export const findNameConflicts = (
     );
 
 /**
- * Describes how a configuration with the datastores and caches in `kept` would affect the deployed one. Empty if
- * nothing is deployed. Pure.
+ * Describes how a new configuration that contains `retainedNames` would affect the deployed one. Empty if nothing is
+ * deployed. Pure.
  */
 export const describeReplacement = (
   deployed: readonly ProtectedCache[],

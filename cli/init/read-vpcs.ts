@@ -11,8 +11,8 @@ import { chooseRecoveryNetwork } from './recovery-network.ts';
 export type Vpcs = ReadonlyMap<string, string>;
 
 /**
- * Looks up in EC2 the VPCs that ElastiCache does not report, which are those of serverless caches that are not in any
- * subnet group. Read-only, and never rejects.
+ * Looks up VPCs in EC2 for serverless caches whose subnets are not in any subnet group, because ElastiCache does not
+ * report their VPC. Read-only, and never rejects.
  */
 export const readVpcs = async (
   aws: Aws,

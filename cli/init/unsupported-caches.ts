@@ -56,7 +56,7 @@ const findFailoverBlocker = (id: string, globals: readonly GlobalReplicationGrou
   return (global.Members ?? []).length > 1 ? undefined : `its Global Datastore ${id} has no secondary: add one`;
 };
 
-/** These limits are documented in docs/backup-reference.md. `neighbours` are the clusters in the same Region. */
+/** These limits are documented in docs/backup-reference.md. */
 const findBackupBlocker = (cluster: Cluster, { neighbours, deployed }: RegionContext): string | undefined => {
   const { Status = '', Description = '', DataTiering, CacheNodeType, NetworkType, IpDiscovery } = cluster.group;
   const [, cache, isTest] = restoredDescriptionPattern.exec(Description) ?? [];

@@ -73,7 +73,7 @@ export const describePlannedMove = (
   };
 };
 
-/** Returns the other cluster in the target Region, if clients are moving from a different Region. */
+/** Returns the other cluster in the target Region, if the move crosses Regions. */
 const olderClusters = ({ cache, from, to }: Move, reading: CacheState): readonly Move['to'][] => {
   const sibling = from.region === to.region ? undefined : getSiblingCluster(cache, to);
   return sibling && findClusterView(reading, sibling) ? [sibling] : [];

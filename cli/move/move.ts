@@ -47,7 +47,7 @@ export const heldMove = (cause: string, ...offers: readonly SuggestedCommand[]):
   offers,
 });
 
-/** The commands for restarting a move or completing it step by step. */
+/** Builds the commands for restarting a move or completing it step by step. */
 export const buildMoveCommands = ({ name, cache, to, request: { nodeType } }: Move) => {
   const [region, clusterId] = [to.region, idIfNeeded(cache, to)];
   return {

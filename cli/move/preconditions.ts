@@ -51,8 +51,8 @@ export const findMoveBlocker = (move: Move, reading: CacheState): MoveResult | u
 };
 
 /**
- * Moving the data requires a restore test that verifies it. If a test passed without verifying the data, this also
- * suggests the steps of a move that compares both caches and deletes neither.
+ * A move requires a restore test that verified the data. If a test passed without verifying the data, this also
+ * suggests a manual move, which compares both caches and deletes neither.
  */
 const holdUntilTested = (move: Move, reading: CacheState): MoveResult => {
   const { name } = move;
@@ -68,8 +68,8 @@ const holdUntilTested = (move: Move, reading: CacheState): MoveResult => {
 };
 
 /**
- * Prefers an existing cache. An unproven cache is retained, so creating a second one would leave its Region without a
- * free ID.
+ * Prefers an existing cluster. An untested cache is never deleted, so creating a second cluster would leave its Region
+ * without a free ID.
  */
 const offersWithoutData = (move: Move, reading: CacheState): readonly SuggestedCommand[] => {
   const { name, cache, from, to } = move;

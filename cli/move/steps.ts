@@ -136,7 +136,7 @@ const moveClients = async (move: MoveContext, fresh: FreshBackup): Promise<MoveR
 const recheck = async (move: MoveContext, { backup }: FreshBackup): Promise<MoveResult | undefined> => {
   const { session, name, cache, to } = move;
   const [reading, stored] = await Promise.all([readWithRetries(move), listStoredBackups(session, [name, cache])]);
-  // Someone may have followed the instructions in the restore's page.
+  // Someone may already have moved the clients by following the restore's page.
   if (isSameCluster(clusterInUse(reading), to))
     return heldMove(`someone has moved them to ${describeMoveLocation(move, to)} in the meantime`);
   const suspectReason = buildBackupList([name, cache], stored).backups.find((each) => each.backup === backup)?.doubt;

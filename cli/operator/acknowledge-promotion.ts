@@ -16,9 +16,11 @@ import { UsageError } from '../usage-error.ts';
 
 /**
  * Acknowledges the last failover in every member Region. One Region would normally be enough, because the others read
- * the acknowledgement from it. However, that Region may go down before they do, and a Region on release 0.2.0 reads
- * only its local copy, and only if it has the latest epoch. Returns the exit status, which is 1 if no Region stored the
- * acknowledgement or if a reachable Region failed to store it.
+ * the acknowledgement from it. However, that Region may go down first. Also, release 0.2.0 reads only the local copy,
+ * and only if it has the latest epoch.
+ *
+ * Returns the exit status, which is 1 if no Region stored the acknowledgement or if a reachable Region failed to store
+ * it.
  */
 export const acknowledgePromotion = async (
   connection: ChangeOptions,

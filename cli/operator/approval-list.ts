@@ -19,7 +19,7 @@ export interface ApprovalListEntry {
   readonly leftOpen: SkipReason | undefined;
 }
 
-/** Determines which pending requests this person can respond to in bulk. Anyone can decline all of them. Pure. */
+/** Determines which pending requests this operator can respond to in bulk. Anyone can decline all of them. Pure. */
 export const buildApprovalList = (
   questions: readonly PendingApproval[],
   { by, decline }: { readonly by: string; readonly decline?: true | undefined },
@@ -37,8 +37,7 @@ const findSkipReason = (
   if (questions.filter(({ request }) => request.asked.datastore === asked.datastore).length > 1)
     return 'SeveralRegions';
   if (checkSecondApprover({ run, asked }, { by }) !== undefined) return 'SamePerson';
-  // An operator who overrode DataStillArriving intends to replace a writable primary, and that is exactly what the
-  // request asks to approve.
+  // An operator who overrode DataStillArriving intends to replace a writable primary, so that request is not skipped.
   const isIntentional = assessment?.decision.waived.some(({ guard }) => guard === 'DataStillArriving');
   return clients.state === 'served' && !isIntentional ? 'PrimaryTakesWrites' : undefined;
 };

@@ -22,8 +22,8 @@ interface Pause {
 }
 
 /**
- * Call this after writing the switch, so that it neither delays the pause nor misses a promotion that was requested
- * just before it. Never rejects.
+ * Call this after writing the automation switch. That way, it does not delay the pause or miss a promotion that was
+ * requested just before the pause. Never rejects.
  */
 export const readPauseWarnings = async (
   session: Session,

@@ -17,8 +17,8 @@ interface AutomationReading {
 export type DisplayedAutomation = EffectiveAutomation | { readonly automation: 'unknown'; readonly note: string };
 
 /**
- * Pure. A switch that gdf cannot read is not reported as `unreadable`, because the functions may still be able to read
- * it.
+ * Returns the automation mode to display. A switch that gdf cannot read is not reported as `unreadable`, because the
+ * functions may still be able to read it. Pure.
  */
 export const getDisplayedAutomation = ({ configured, read }: AutomationReading, now: number): DisplayedAutomation => {
   if (read.outcome !== 'answered') return { automation: 'unknown', note: 'the automation switch could not be read' };

@@ -14,8 +14,8 @@ import { findStandby } from '../status/standby.ts';
 import { alarming, availabilityStyles, type Piece, warning } from '../text.ts';
 
 /**
- * The cells of an overview table. A cell never claims more than the detailed view does. Every function in this file is
- * pure.
+ * The cells of an overview table. A cell never implies more certainty than the detailed view. Every function in this
+ * file is pure.
  */
 
 /** `accepted` refers to the cache at its last check. ECS services have their own column. */

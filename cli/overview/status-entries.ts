@@ -132,7 +132,8 @@ const cacheAction = (reading: CacheState, { flags }: Hints): Action | undefined 
 };
 
 /**
- * Unless a cache is outside its home Region or about to move, this warning only repeats the one about its ECS services.
+ * Unless a cache is outside its home Region or about to move, the connectivity warning duplicates the warning about its
+ * ECS services.
  */
 const withoutRepeatedPath = (lead: Lead): Lead => ({
   ...lead,

@@ -30,9 +30,8 @@ const getSeverity = (piece: Piece): Style | undefined =>
 const flattenColumns = (line: Line): string => renderLine(line, false).trim().replace(/ {2,}/g, ': ');
 
 /**
- * Extracts the parts of a status headline that its table row does not show: why writes are failing, and each sentence
- * after the evidence. `isExplained` means that the active Region is unreachable, which the overview states only once.
- * Pure.
+ * Extracts the parts of a status headline that its table row does not show: why writes are failing, and any sentences
+ * that follow. `isRegionDown` means that the active Region is unreachable, which the overview states only once. Pure.
  */
 export const extractCaveats = ({ line, clients, state }: Lead, isExplained: boolean): readonly Note[] => {
   if (!isObserved(clients)) return [];

@@ -33,7 +33,7 @@ export const writeReport = async (
   const subject = { connect: connectWithTimeout(session), deployment: session.config, datastore, regions, ecsServices };
   const query = { ...(run !== undefined && { run }), now: Date.now() };
   const { dns = 'none' } = session.config.datastores[datastore] ?? {};
-  // Route 53 goes down with us-east-1, so start this read early to keep the two timeouts from adding up.
+  // The Route 53 API is unavailable while us-east-1 is down. Start this read early, so that the two timeouts overlap.
   const target = dns === 'none' ? undefined : readDnsTarget(session, dns);
   const source = await callOrExplain(session.place(regions.join(', ')), () =>
     readSource(subject, query).catch((cause: unknown) => {

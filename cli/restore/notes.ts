@@ -57,9 +57,9 @@ export const listRowNotes = (
 };
 
 /**
- * A report's notes are plain text, worded by the release that runs in the Region. The routine notes are therefore
- * listed here and all others are shown, so a change in wording can add a line but never hide a warning. Where a
- * pattern has two wordings, the second is that of 0.5.0.
+ * A report's notes are plain text, worded by the release that runs in the Region. This list matches the routine notes,
+ * and all other notes are shown. A change in wording can therefore add a line but never hide a warning. Where a pattern
+ * has two alternatives, the second matches version 0.5.0.
  */
 const routineNotePatterns: readonly RegExp[] = [
   /^The backup \S+ (contains data as of|has the data of) [^.]+\.$/,

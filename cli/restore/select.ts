@@ -69,8 +69,8 @@ const isOutageRecordedAnywhere = ({ regions }: CacheState): boolean =>
     .some(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
 
 /**
- * The outage record of a Region whose checks are failing may be stale. However, gdf cannot reach the cache's Region
- * either, and the dry run checks again.
+ * If a Region's checks are failing, its outage record may be stale. It is trusted here because gdf cannot reach the
+ * cache's Region either, and the dry run checks again.
  */
 const isRegionDown = (reading: CacheState): boolean =>
   isOutageRecordedAnywhere(reading) &&

@@ -64,8 +64,8 @@ export const crossCheckedPage = (
 };
 
 /**
- * Wraps a workflow so that its dry runs include gdf's observations, and are held if the run would move clients without
- * an explicit request.
+ * Wraps a workflow so that its dry runs include gdf's observations. A dry run is blocked if the run would move clients
+ * without an explicit request.
  */
 export const withCrossCheck = (
   workflow: RunPlan['workflow'],

@@ -21,9 +21,7 @@ export interface RunPlan {
   readonly change: string;
   /** Additional warnings to show with the dry run, before the user confirms. */
   readonly warnings?: (() => Promise<readonly Line[]>) | undefined;
-  /**
-   * Optionally waits for the condition that blocked the dry run to clear, given its output. Returns whether it waited.
-   */
+  /** Given the output of a blocked dry run, optionally waits for the blocker to clear. Returns whether it waited. */
   readonly waitOut?: ((output: unknown) => Promise<boolean>) | undefined;
 }
 

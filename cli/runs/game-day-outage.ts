@@ -97,7 +97,7 @@ const approve = async (
     terminal.say('');
     showPendingApproval(session, question);
     if (approval === 'ask') await confirm(`You will approve as ${by}.`, name, cancellation);
-    // Advance consent does not cover a failover for a real outage.
+    // Approval that was given in advance does not apply to a failover for a real outage.
     else if (!isPausing(question.gameDayPause, Date.now())) return;
     await sendApprovalResponse(session, question, { by, reason: `game day ${day.execution.name}` });
     terminal.say(`Approved as ${by}.`);

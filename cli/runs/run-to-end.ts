@@ -33,8 +33,8 @@ export const describeRunFailure = ({ end: { status, error, cause } }: EndedRun):
 
 /**
  * Returns the field that `--allow-stale-dns` adds to a switchover request. A Region on version 0.2.0 would reject the
- * field, which pages the on-call engineer. Such a Region does not check DNS either, so a dry run without the field
- * reveals whether the Region supports it.
+ * field, and the rejection would page the on-call engineer. That version does not check DNS either, so a dry run
+ * without the field shows whether the Region supports it.
  */
 export const resolveAllowStaleDns = async (
   session: Session,

@@ -18,7 +18,10 @@ import { stepPrinter } from './step-lines.ts';
 /** The input of a workflow, as documented in docs/console.md. */
 export type Request = Readonly<Record<string, unknown>>;
 
-/** The result of a run. `held` means that it changed nothing or, for a dry run, that a real run would be held. */
+/**
+ * The result of a run. `held` means that the run was blocked and changed nothing. For a dry run, it means that a real
+ * run would be blocked.
+ */
 export type RunResult = 'done' | 'held' | 'failed';
 
 /** A workflow and the functions that interpret its runs. */
@@ -75,7 +78,9 @@ export const runWorkflow = async (
   return watchRun(session, { workflow, arn, isDry: request.dryRun === true });
 };
 
-/** Reports a run's states until it finishes, skipping all steps before the first one that `beginsAt` accepts. */
+/**
+ * Reports a run's states until it finishes. The caller can supply a predicate that identifies the first step to report.
+ */
 export const watchRun = async (
   session: Session,
   { workflow, arn, isDry, beginsAt }: WatchOptions,

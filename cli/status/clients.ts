@@ -98,8 +98,8 @@ export const listSelfReportedPrimaries = ({ regions, readAt }: Status): readonly
   );
 
 /**
- * `original` is the endpoint that the primary's Region publishes. An unreachable Region's parameter is ignored, because
- * no client can read it.
+ * `primaryEndpoint` is the endpoint that the primary's Region publishes. An unreachable Region's parameter is ignored,
+ * because no client can read it.
  */
 const evaluateParameter = (
   { published }: RegionReading,

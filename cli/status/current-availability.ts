@@ -60,8 +60,8 @@ export const startAvailabilityRead = (
 
 /**
  * Evaluates write availability like `gdf status`, but reports `served` only if the last check included a successful
- * write. `gdf status` counts a write for two checks, and a run may request approval to replace a dead primary within
- * that time. Pure.
+ * write. `gdf status` trusts a successful write for two checks. A run may request approval to replace a dead primary
+ * within that time. Pure.
  */
 export const evaluateCurrentAvailability = (
   reports: readonly RegionReport[],
@@ -79,7 +79,10 @@ export const evaluateCurrentAvailability = (
     : { state: 'unknown', detail: 'the last checks do not show a successful write' };
 };
 
-/** A promotion in progress masks all other signals. A promotion that has led to a separation request must not. */
+/**
+ * A promotion in progress masks all other signals. This drops a promotion that has led to a separation request, so that
+ * it does not mask them.
+ */
 const withoutFailedPromotion = (report: RegionReport): RegionReport => {
   if (report.incident.outcome !== 'answered') return report;
   const { intent, ...value } = report.incident.value;

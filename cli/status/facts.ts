@@ -19,7 +19,7 @@ import type { Status } from './read-status.ts';
 import { findStandby } from './standby.ts';
 import { findUnreadSuccessor, isPausedByGameDay } from './stored-availability.ts';
 
-/** Collects the facts that the Regions have stored, plus one that only gdf knows: what it could not read. Pure. */
+/** Collects the facts that the Regions have stored, and the list of sources that gdf could not read. Pure. */
 export const collectStatusFacts = (status: Status): Facts => {
   const { availability, datastore, regions, readAt: now } = status;
   const leader = getHighestPublished(regions);

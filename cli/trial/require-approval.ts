@@ -21,7 +21,7 @@ interface ApprovalModeOptions {
 }
 
 /**
- * Runs `work` while a Region's automation is set to require approval. With `auto`, a game day outage would need a
+ * Runs `operation` while a Region's automation is set to require approval. With `auto`, a game day outage would need a
  * client alarm, but a test datastore has no clients. An existing switch that already restricts automation is left
  * unchanged.
  */

@@ -128,7 +128,7 @@ interface GameDayStep {
   readonly request: Request;
 }
 
-/** A held game day pages the on-call engineer, so a game day starts only after its dry run has passed. */
+/** A blocked game day pages the on-call engineer, so a game day starts only after its dry run has passed. */
 const runGameDayStep = async (
   { session, name, away: region, by }: Trial,
   { findings, workflow, request }: GameDayStep,
@@ -160,7 +160,7 @@ const retryDryRun = async (session: Session, plan: Parameters<typeof runWorkflow
   }
 };
 
-/** The same time that a game day waits for its failback. */
+/** A game day waits for the same length of time before its failback. */
 const maxModifyingMs = 15 * minuteMs;
 
 /** ElastiCache rejects a promotion until the previous one has settled. */

@@ -15,8 +15,8 @@ interface Findings {
   readonly synthesised: boolean;
   readonly problems: readonly string[];
   /**
-   * Settings that are valid but that some deployment methods reject, that do not page anyone, or that would strand
-   * services.
+   * Settings that are valid but risky: some deployment methods reject them, they do not page anyone, or they would
+   * leave services unable to reach the cache.
    */
   readonly warnings: readonly string[];
   readonly notChecked: readonly string[];

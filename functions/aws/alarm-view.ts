@@ -3,10 +3,10 @@ import type { AlarmView } from '../ports.ts';
 import type { DataPoint } from './metric-data.ts';
 import { requireField } from './responses.ts';
 
-/** The query id that we use when requesting the values of a single-metric alarm. */
+/** The query ID used to request the values of a single-metric alarm. */
 const singleMetricId = 'watched';
 
-/** The queries that return an alarm's values, and the id of the query that the alarm evaluates. */
+/** The queries that return an alarm's values, and the ID of the query that the alarm evaluates. */
 export interface AlarmMetric {
   readonly queries: MetricDataQuery[];
   readonly id: string;
@@ -43,7 +43,7 @@ export const getAlarmMetric = (alarm: MetricAlarm): AlarmMetric | undefined => {
 export const longestPeriod = ({ queries }: AlarmMetric): number =>
   Math.max(...queries.map((query) => query.MetricStat?.Period ?? query.Period ?? 60));
 
-/** Throws on an unknown state, because it proves nothing. In particular, it does not prove that the alarm is not OK. */
+/** Throws on an unknown state, which must not be mistaken for evidence that the alarm is not OK. */
 const parseAlarmState = (state: unknown): AlarmView['state'] => {
   if (state === 'OK' || state === 'ALARM' || state === 'INSUFFICIENT_DATA') return state;
   throw new Error('AWS returned an unknown alarm state');

@@ -23,7 +23,7 @@ export const clientOptions = (
 });
 
 /**
- * Discards all SDK log output except for permission errors. A caller may treat a denied call as "unknown" and hold the
+ * Discards all SDK log output except for permission errors. A caller may treat a denied call as "unknown" and block the
  * run, and operators must be able to see why.
  */
 const denialsOnly = (log: Runtime['log']): Logger => ({

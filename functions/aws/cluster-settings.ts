@@ -52,7 +52,7 @@ export const readUserGroup = async (client: ElastiCacheClient, id: string) => {
   const command = new DescribeUserGroupsCommand({ UserGroupId: id.toLowerCase() });
   const [group] = (await ignoreError('UserGroupNotFoundFault', client.send(command)))?.UserGroups ?? [];
   if (!group) return undefined;
-  // A group lists the ids of its users, and a user's name may differ from its id.
+  // A group lists the IDs of its users, and a user's name may differ from its ID.
   const all = await allItems('Users', (Marker) => client.send(new DescribeUsersCommand({ Marker })));
   const users = all.filter(({ UserId = '' }) => group.UserIds?.includes(UserId));
   return { status: requireField(group.Status, 'a status'), users: users.flatMap(({ UserName }) => UserName ?? []) };

@@ -48,7 +48,7 @@ export const journalTable = (runtime: Runtime) => {
       await client(region).send(new PutItemCommand({ TableName, Item: toItem({ ...members, ...key }) }));
     },
 
-    /** Like `write`, but does nothing if the item exists and its `member` no longer equals `was`. */
+    /** Like `write`, but does nothing if the item exists and the given attribute no longer has the expected value. */
     replace: async (key: Key, members: object, { member, was }: { member: string; was: unknown }): Promise<void> => {
       const command = new PutItemCommand({
         TableName,

@@ -40,9 +40,9 @@ export const journal: Adapter<Journal> = (runtime) => {
     readIncident: async (datastore) => (await table.read(incident(datastore), Incident)) ?? { datastore },
 
     /**
-     * Takes the claim only if it is free, already ours, or still exactly the claim that the caller evaluated. This
-     * guarantees that there are never two owners (N10). `yielding` is also compared, because an owner that has stopped
-     * waiting keeps its claim.
+     * Acquires the lock only if it is free, already ours, or unchanged since the caller read it. This guarantees that
+     * there are never two owners (N10). `yielding` is also compared, because the lock cannot be preempted once its
+     * owner has stopped waiting.
      */
     claim: (datastore, { claim, from }) => {
       const isSameClaim =
@@ -75,7 +75,7 @@ export const journal: Adapter<Journal> = (runtime) => {
       }),
 
     /**
-     * Only the owner can release a claim. A claim that is already free counts as released, because our earlier attempt
+     * Only the owner can release the lock. A lock that is already free counts as released, because our earlier attempt
      * may have succeeded even though its response was lost.
      */
     release: (datastore, owner) =>
@@ -85,7 +85,7 @@ export const journal: Adapter<Journal> = (runtime) => {
         values: { owner },
       }),
 
-    /** Allows one promotion call per epoch (N12), only by the claim's owner (N10), and only with a higher epoch. */
+    /** Allows one promotion call per epoch (N12), only by the lock owner (N10), and only with a higher epoch. */
     accept: (datastore, intent, approval) =>
       table.change(incident(datastore), {
         set: `#intent = :intent, #epoch = :epoch${approval ? ', #approval.#usedAt = :calledAt' : ''}`,
@@ -122,8 +122,8 @@ export const journal: Adapter<Journal> = (runtime) => {
       }),
 
     /**
-     * Allows one separation call per epoch, only by the claim's owner. A retry of our own attempt is accepted, because
-     * the response may have been lost.
+     * Allows one separation call per epoch, only by the lock owner. A retry of our own attempt is accepted, because the
+     * response may have been lost.
      */
     recordSeparation: (datastore, epoch, { calledAt, approval: { owner, askedAt } }) =>
       table.change(incident(datastore), {

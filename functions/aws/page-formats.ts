@@ -64,7 +64,7 @@ export const formatForPager = (
 
 /**
  * Builds a test message in the format of a composite alarm, which has no `Trigger`. Some pagers drop such messages. The
- * test does not force the real `checks-stopped` alarm, because it would stay in ALARM until a child alarm changes and
+ * test does not force the real `checks-stopped` alarm. That alarm would stay in ALARM until a child alarm changes, and
  * could not open an incident in the meantime.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_SetAlarmState.html
  */

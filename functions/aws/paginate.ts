@@ -6,7 +6,7 @@ const maxPages = 50;
 
 /**
  * Reads all pages of a response. If one page fails, the whole call fails, because a partial result must never look
- * complete. `next` returns the marker for the next page, or nothing on the last page.
+ * complete. `getNextMarker` returns the marker for the next page, or nothing on the last page.
  */
 export const allPages = async <Page>(
   fetchPage: (marker: string | undefined) => Promise<Page>,

@@ -97,8 +97,8 @@ const readRecordSets = async (
 };
 
 /**
- * Returns where the listing continues: at the remaining sets of a name that spans pages, or at the first wanted name
- * after this page.
+ * Returns the position at which to continue listing. This is the next record set of a name that spans pages, or
+ * otherwise the first requested name after this page.
  */
 const nextStart = (page: ListResourceRecordSetsCommandOutput, wanted: readonly string[]): StartAt | undefined => {
   const next = normalizeHost(requireField(page.NextRecordName, 'the next name'));

@@ -8,7 +8,7 @@ export const requireField = <T>(value: T | null | undefined, what: string): T =>
 export const hasErrorName = (error: unknown, name: string): boolean =>
   typeof error === 'object' && error !== null && 'name' in error && error.name === name;
 
-/** Returns a call's response, or undefined if the call fails with the `expected` error. */
+/** Returns a call's response, or undefined if the call fails with the named error. */
 export const ignoreError = <T>(expected: string, call: Promise<T>): Promise<T | undefined> =>
   call.catch((error: unknown) => {
     if (hasErrorName(error, expected)) return undefined;

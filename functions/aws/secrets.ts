@@ -64,7 +64,7 @@ export const secrets: Adapter<Secrets> = (runtime) => {
       if (auth === 'none') return undefined;
       if ('secret' in auth) return read(settingFor(auth.secret, { name: `${name}.access.auth.secret`, region }));
 
-      // ElastiCache stores user ids in lower case, and an IAM-enabled user's name must equal its id.
+      // ElastiCache stores user IDs in lower case, and an IAM-enabled user's name must equal its ID.
       const user = auth.iam.user.toLowerCase();
       const setting = { name: `${name}.replicationGroups`, region: cacheRegion };
       const cache = cluster ?? settingFor(datastore.replicationGroups, setting);

@@ -14,7 +14,7 @@ export const separation: Adapter<Separation> = (runtime) => {
     separate: async ({ globalReplicationGroupId, replicationGroupId }) => {
       const here = runtime.settings.region;
       await clients(here, 'promotion').send(
-        // The Region and the id both identify the member to remove, which is the local member.
+        // The Region and the ID both identify the member to remove, which is the local member.
         new DisassociateGlobalReplicationGroupCommand({
           GlobalReplicationGroupId: globalReplicationGroupId,
           ReplicationGroupRegion: here,

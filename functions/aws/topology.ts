@@ -31,8 +31,8 @@ const memberReaders = { group: readGroupMember, node: readNodeMember, serverless
 const createTopology = (runtime: Runtime, chooseProfile: (region: Region) => CallProfile): Topology => {
   const clients = createClientCache(runtime, (options) => new ElastiCacheClient(options));
   const client = (region: Region) => clients(region, chooseProfile(region));
-  // A run that cannot read its own Region is held. Throttling caused by other datastores' runs must not have that
-  // effect.
+  // A run that cannot read its own Region is blocked. Throttled calls are therefore retried, because other datastores'
+  // runs may be using the quota.
   const read = <T>(region: Region, call: () => Promise<T>) =>
     attempt(() => (chooseProfile(region) === 'here' ? whileThrottled(runtime, call) : call()));
 
@@ -57,7 +57,7 @@ const createTopology = (runtime: Runtime, chooseProfile: (region: Region) => Cal
     promote: async ({ globalReplicationGroupId, replicationGroupId }) => {
       const here = runtime.settings.region;
       await clients(here, 'promotion').send(
-        // The Region and the id both identify the member to promote.
+        // The Region and the ID both identify the member to promote.
         new FailoverGlobalReplicationGroupCommand({
           GlobalReplicationGroupId: globalReplicationGroupId,
           PrimaryRegion: here,

@@ -9,20 +9,20 @@ interface MoveContext {
   readonly before: GameDayMove;
   /** The automation switch in the switchover's Region, read after the switchover ended. */
   readonly automation: EffectiveAutomation['automation'];
-  /** During the failback: whether the Region that took over still publishes itself. */
+  /** During the failback, whether the Region that took over still publishes its own endpoint. */
   readonly isUnmoved?: boolean;
 }
 
-/** Decides whether moving the primary is finished after this switchover, or another switchover must be started. */
+/** Decides whether the move is finished after this switchover, or whether another switchover must be started. */
 export const evaluateMove = (output: Partial<Outcome> | undefined, context: MoveContext): GameDayMove => {
   const { before, automation, isUnmoved } = context;
   const { execution, attempt } = before;
   const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
-  // A switchover is held by its first blocking guard.
+  // The first blocking guard is the cause.
   const cause = objections[0]?.guard;
   const isUnread = cause === 'RolesUnclear' || (cause === 'AutomationOff' && !isSwitchedOff(automation));
   const isMoved = outcome === 'lossless' || outcome === 'lossy';
-  // Right after the move away, the home Region's API may still report the home Region as the primary.
+  // Right after the first move, the API in the home Region may still report that Region as the primary.
   const isStale = cause === 'AlreadyPrimary' && isUnmoved === true;
   const isChanging = isStale || (!isFinal(cause) && objections.some(({ guard }) => guard === 'ChangeInProgress'));
   const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
@@ -60,7 +60,7 @@ const finalGuards: readonly Guard[] = [
 
 const isFinal = (cause: Guard | undefined): boolean => finalGuards.some((guard) => guard === cause);
 
-/** A run is also held with `AutomationOff` if it cannot read the automation switch, so check the switch itself. */
+/** `AutomationOff` also blocks a run that cannot read the automation switch, so check the switch itself. */
 export const isSwitchedOff = (automation: MoveContext['automation']): boolean =>
   automation === 'off' || automation === 'observe';
 
@@ -72,7 +72,7 @@ const maxUnreadAttempts = 40;
 const maxOtherAttempts = 5;
 
 /**
- * Whether a held run should be retried. Attempts that hit a change in progress or a failed read do not count against
+ * Whether a blocked run should be retried. Attempts that hit a change in progress or a failed read do not count against
  * the limit for other causes, because the Regions need some time to agree after either.
  */
 const isTemporary = (

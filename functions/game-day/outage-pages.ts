@@ -77,8 +77,8 @@ const notSimulatedAdvice =
 const realOutageAdvice = advice`Run ${gdf('status')} and follow the outage pages, because the outage may be real. The game day will not fail back.`;
 
 /**
- * The advice after an outage that did not lead to a soak. `isMeant` means that an operator chose this outcome, or that
- * it does not indicate a fault.
+ * The advice after an outage that did not lead to a soak. An outcome is expected if an operator chose it or if it does
+ * not indicate a fault.
  */
 const adviceByEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isMeant?: true }>> = {
   NotPaused: { todo: 'Start the game day again. If the cause below persists, fix it first.', isMeant: true },
@@ -102,8 +102,8 @@ export const outageFacts = ({ outage }: GameDayReport, { movedAway }: GameDaySta
 };
 
 /**
- * Returns the parts of the result page that depend on the outage: an ending without a move, and the cooldown after a
- * failover.
+ * Returns the parts of the result page that depend on the outage: the outcome if the primary did not move, and the
+ * cooldown after a failover.
  */
 export const getOutagePageFields = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { outage } = report;

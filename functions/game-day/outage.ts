@@ -64,7 +64,10 @@ export const applyPlugResult = (
   return { ...checked, changes: Object.fromEntries(counts) };
 };
 
-/** A pause that ended long ago must not start again, as it otherwise would after a redrive. */
+/**
+ * Whether to renew the pause. A pause that expired long ago is not renewed, because a redrive would otherwise restart
+ * it.
+ */
 export const needsRenewal = ({ fence, secondary }: HeldOutage, now: number): boolean =>
   !(fence.demotedAt !== undefined && secondary.isPromoted) && now < fence.until + drainMs;
 
@@ -171,7 +174,10 @@ export const applySecondaryResponse = (before: HeldOutage, { act, result, now }:
 
 type Secondary = HeldOutage['secondary'];
 
-/** Only a secondary that was paused throughout and never stopped proves that a pause does not stop replication. */
+/**
+ * The plug reached the secondary. This proves that a pause does not stop replication only if the secondary was paused
+ * throughout and its offset never stopped.
+ */
 const explainPlugArrival = ({ mayHaveLapsed, stoppedAtOffset }: Secondary): GivenUp => {
   if (mayHaveLapsed) return { end: 'NotPaused', detail: "the game day did not renew the secondary's pause in time" };
   return stoppedAtOffset === undefined
@@ -218,8 +224,8 @@ interface FinalCheck {
 
 /**
  * Decides whether a drained outage may end. An unresponsive source does not prove that no promotion was requested, and
- * a promotion from the console shows only in the status. When uncertain, writes stay paused for as long as they would
- * for a promotion, and the result is then unproven.
+ * a promotion from the console shows only in the status. When this is uncertain, writes stay paused for as long as they
+ * would for a promotion, and the result cannot be reported as lossless.
  */
 export const afterDrain = (held: HeldOutage, check: FinalCheck): HeldOutage | undefined => {
   const { isJournalRead, status, freezeSeconds, now } = check;

@@ -49,7 +49,10 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
   };
 };
 
-/** Someone else moved the primary, and that move has its own pages. Only a failure before it needs attention. */
+/**
+ * Someone else moved the primary, and that move sends its own pages. Only a criterion that failed before that move
+ * needs attention.
+ */
 const getOvertakenFields = ({ criteria }: GameDayReport): Partial<Page> => {
   const wakes = criteria.some(({ passed }) => !passed);
   return {
@@ -117,8 +120,8 @@ const getClientsVerdict = (
 };
 
 /**
- * A game day has already waited for the services. It writes only through the parameter, so for DNS it relies on what
- * the move reported.
+ * The game day has already waited for the ECS services. Its test writes use only the parameter, so the DNS state comes
+ * from the move's result.
  */
 const servedAfter = (move: GameDayMove | undefined, detail: string): AvailabilityVerdict => ({
   state: 'served',

@@ -101,7 +101,7 @@ export const findOutageBlocker = (facts: SimulatedOutageFacts): string | undefin
       facts.deployment,
       advice`the last failover's cooldown lasts until ${formatDateTime(cooldownEnd)}: wait, or run ${gdf('acknowledge')}`,
     );
-  // The game day's pages would count as a relapse of the last outage.
+  // The game day's pages would be treated as a recurrence of the last outage.
   if (incident.outage && !hasEnded(incident.outage, now)) return 'the last outage ended less than ten minutes ago';
   return undefined;
 };

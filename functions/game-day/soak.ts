@@ -14,8 +14,8 @@ const recoveryPeriods = 5;
 
 interface Times {
   /**
-   * When clients picked up the new primary. They had to wait during the move, which may keep their alarms firing for a
-   * while.
+   * The time at which clients picked up the new primary. Their alarms may keep firing for a while because of the write
+   * pause during the move.
    */
   readonly followedAt: number;
   readonly now: number;
@@ -42,8 +42,8 @@ const isAfterMove = (alarm: AlarmView, { followedAt, now }: Times): boolean => {
 };
 
 /**
- * Returns the Region that an operator or a failover has moved the primary to since the move away, according to the
- * parameter in `away`.
+ * Returns the Region that an operator or a failover has moved the primary to since the game day's first move. It is
+ * based on the parameter in the game day's target Region.
  */
 export const findLaterPrimary = (
   { away }: Pick<GameDay, 'away'>,

@@ -17,7 +17,7 @@ export interface CacheConnection {
   readonly close: () => void;
 }
 
-/** The single thread that does the function's work. Each connection costs it time, especially with TLS. */
+/** The function's single thread. Each connection uses CPU time on it, especially with TLS. */
 export interface Thread {
   /** The time that the thread has spent working rather than waiting, in milliseconds. */
   readonly workedMs: () => number;

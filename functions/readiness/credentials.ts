@@ -18,7 +18,10 @@ export const doCredentialsDiffer = ({ touch, datastore: { access } }: Observatio
   return !isSigned && isRejectedByPrimary && local?.reach === 'alive' && describeLocalAuthFailure(touch) === undefined;
 };
 
-/** A successful test write resolves the finding. A promoted Region keeps it until a standby can compare again. */
+/**
+ * A successful test write resolves the finding. A promoted Region keeps the finding until a standby can compare the
+ * credentials again.
+ */
 export const credentialFindings = (
   observation: Observation,
   known: readonly FailoverBlocker[],

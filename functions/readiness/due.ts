@@ -12,8 +12,9 @@ const checkSoonMs = 5 * minuteMs;
 
 /**
  * Returns the readiness checks that are due in a pass. A cutover changes what every Region needs, so each Region checks
- * immediately and again once the cutover has settled. Until then, other runs may need the whole Route 53 quota, and a
- * pass must not wait for a lost Region.
+ * immediately and again once the cutover has settled. The DNS check is skipped until then, because other runs may need
+ * the whole Route 53 quota. The immediate check also requires every Region to respond, because a pass must not wait for
+ * a Region that is down.
  */
 export const checksDue = (
   observation: Observation,

@@ -42,9 +42,9 @@ const describeAuthentication = ({ userGroups, hasAuthToken }: MemberView): strin
 };
 
 /**
- * Returns the reason that this Region's cluster, as the primary, would reject writes after another Region is lost.
+ * Returns the reason why this Region's cluster, as the primary, would reject writes after another Region goes down.
  * Undefined if it would accept them. Each other Region counts as a replica while it is up, so neither normal operation
- * nor a switchover reveals this.
+ * nor a switchover reveals the problem.
  */
 export const tooFewReplicas = (
   { region, shards }: Pick<Member, 'region' | 'shards'>,

@@ -50,8 +50,8 @@ export const replicationFindings = (
 };
 
 /**
- * Whether a shard would be behind if the primary had just written a heartbeat. Only then is it worth a call to read the
- * primary's heartbeat.
+ * Whether a shard would be lagging if the primary had just written a heartbeat. The primary's heartbeat is read only in
+ * that case.
  */
 export const seemsBehind = (observation: Observation): boolean =>
   localShards(observation.touch).some(

@@ -29,7 +29,7 @@ export const announceOnShard = async (
 
 const readKey = async (node: CacheConnection): Promise<Announcement | undefined> => {
   try {
-    // The key could contain anything, and a response that the caller cannot parse would blind every check.
+    // The key could contain anything, and a response that the caller cannot parse would make every check fail.
     const { data: epoch } = Epoch.safeParse(parseEpoch(String(await readValue(node, redisKeys.primary))));
     return epoch ? { epoch } : {};
   } catch (error) {

@@ -16,7 +16,7 @@ const partMs = 2000;
 /** How long a part may take, including the function's own work. Lambda times out the function one second later. */
 const maxPartMs = 4000;
 
-/** The function was too busy to wait for as long as a cache may take. This proves nothing about the cache. */
+/** The function was too busy to give the cache its full timeout. This does not indicate a problem with the cache. */
 export class TooSlow extends Error {
   override readonly name = 'TooSlow';
 
@@ -41,7 +41,7 @@ export const withConnections = async <T>(context: ConnectionContext, work: (open
   let nextBatch = Promise.resolve();
   let requested = 0;
   const open: Open = async (node, target) => {
-    // If all connections started together, they would all finish together: none before the deadline, and each using
+    // If all connections started together, they would all finish together, after the deadline, and each would use
     // memory until then.
     requested += 1;
     if (requested % connectBatchSize === 0) nextBatch = nextBatch.then(network.thread?.caughtUp);
@@ -65,7 +65,7 @@ export const withConnections = async <T>(context: ConnectionContext, work: (open
   }
 };
 
-/** Rejects with a `TimeoutError` after `partMs` of waiting, or with `TooSlow` after `maxPartMs` in total. */
+/** Rejects with a `TimeoutError` after `partTimeoutMs` of waiting, or with `TooSlow` after `maxPartMs` in total. */
 export const withPartTimeout = async <T>({ network, clock }: ConnectionContext, work: Promise<T>): Promise<T> => {
   const done = work.then((value) => ({ value }));
   for (let waitMs = partMs, spentMs = 0; waitMs > 0; ) {

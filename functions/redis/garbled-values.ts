@@ -3,8 +3,8 @@ import { classifyCacheFailure } from '../shared/redis-errors.ts';
 import { maxValueBytes } from './reply-guard.ts';
 
 /*
- * Applications can write anything to a key that we read. A value that cannot be ours is read as `garbled`, regardless
- * of its type or size, so that the rest of the shard is still read and our key is rewritten.
+ * Applications can write anything to a key that we read. A value that cannot be ours is read as `invalidValue`,
+ * regardless of its type or size. The rest of the shard can then still be read, and our key is rewritten.
  */
 const garbled = '';
 
@@ -26,11 +26,11 @@ export interface GuardedConnection extends CacheConnection {
 
 /**
  * Wraps a connection so that it never receives a large value, because up to 512 MiB would not arrive in time. The
- * connection is closed when such a value starts, and the unanswered commands are resent on a new one. The server may
- * already have executed them, so never send a transaction or a non-idempotent command together with a GET.
+ * connection is closed when such a value starts, and the pending commands are resent on a new connection. The server
+ * may already have executed them, so never send a transaction or a non-idempotent command together with a GET.
  *
- * The server copies a value before it responds. That alone may take too long or exceed its client buffer limit. The
- * caller therefore keeps `suspects` between requests, which are the node's keys whose GET got no response.
+ * The server copies a value before it responds. The copy alone may take too long or exceed the client buffer limit. The
+ * caller therefore keeps `suspectKeys` between requests. These are the node's keys whose GET got no response.
  */
 export const withoutLargeValues = async (
   connect: () => Promise<GuardedConnection>,
@@ -65,7 +65,10 @@ export const withoutLargeValues = async (
   return { call, close };
 };
 
-/** Only large keys remain suspects. Other keys are never measured, because an access string may not allow STRLEN. */
+/**
+ * Removes the keys that are not large from the set. Only suspect keys are measured, because an access string may not
+ * allow STRLEN.
+ */
 const findLargeKeys = async (node: CacheConnection, suspects: Set<string>): Promise<ReadonlySet<string>> => {
   const measure = async (key: string): Promise<void> => {
     const bytes = await node.call('STRLEN', key).catch(() => 0);

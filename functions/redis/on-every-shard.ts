@@ -24,7 +24,8 @@ interface Results<T> {
 }
 
 /**
- * `codeOf` returns the error code of a rejected command, and saves the server's message for the response's `detail`.
+ * `getErrorCode` returns the error code of a rejected command, and saves the server's message for the response's
+ * `detail`.
  */
 type ShardAction<T> = (node: CacheConnection, tag: string, codeOf: typeof refusalOrThrow) => Promise<T>;
 
@@ -43,9 +44,8 @@ export const onEveryShard = async <T>(
     const results = await withConnections(context, async (open) => {
       const entry = await open(entryNode(target), target);
       const shards = await discoverShards(target, entry);
-      // In cluster mode, the cache has just listed its shards, which counts as a response. Otherwise it has only
-      // responded to PING or AUTH, which does not count: if it does not respond to any later command, it is not serving
-      // clients.
+      // In cluster mode, the cache has just listed its shards, which shows that it is responding. A response to PING or
+      // AUTH alone does not show that, because a cache that responds to no other command is not serving clients.
       if (target.cluster) listedShards = shards;
       return await Promise.all(
         shards.map(async (shard) => {

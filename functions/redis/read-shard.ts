@@ -88,8 +88,8 @@ export const readShard = async (
 const maxOwnKeys = 3;
 
 /**
- * Key ownership only matters when there are this few keys. The key that identifies the primary is excluded regardless
- * of the configuration, because it may have come from a restore or an earlier configuration.
+ * Internal keys are identified only when there are this few keys. The key that identifies the primary is excluded
+ * regardless of the configuration, because it may have come from a restore or an earlier configuration.
  */
 const countKeys = async (
   node: CacheConnection,

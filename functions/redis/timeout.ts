@@ -7,7 +7,7 @@ export const realThread: Thread = {
   caughtUp: () => setImmediate(),
 };
 
-/** Less work than this during a timeout is normal, and is not compensated for. In milliseconds. */
+/** A timeout is not extended if the thread was busy for less than this, in milliseconds. */
 const usualWorkMs = 100;
 
 /**
@@ -23,7 +23,7 @@ export const trackWait = (thread: Thread | undefined, ms: number): (() => number
 };
 
 /**
- * Rejects with a `TimeoutError` that mentions `what` after `ms` milliseconds of waiting. The work itself is not
+ * Rejects with a `TimeoutError` that mentions `label` after `ms` milliseconds of waiting. The operation itself is not
  * cancelled.
  */
 export const within = async <T>(ms: number, what: string, work: Promise<T>): Promise<T> => {

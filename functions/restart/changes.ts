@@ -16,7 +16,9 @@ import { getTargetHost } from '../state/published-parameter.ts';
  */
 export const gatherMs = 32_000;
 
-/** Together with the latest restart, enough for a failover, its failback and a game day. */
+/**
+ * The number of earlier restarts to keep. With the latest restart, this covers a failover, its failback and a game day.
+ */
 const maxEarlier = 3;
 
 /** The address that a task needs to reach the cache. */
@@ -68,11 +70,11 @@ interface HostObservation {
 
 /** Updates the record with the hosts that were read. */
 export const withHosts = (note: RestartRecord, { services, hosts, now }: HostObservation): RestartRecord => {
-  // A reading may be older than the record, because Parameter Store can lag and passes overlap.
+  // An observation may be older than the record, because Parameter Store can lag and passes overlap.
   const updates = Object.entries(hosts).flatMap(([cache, { awayUntil, ...seen }]) => {
     const known = getRecordedHost(note, cache);
     if (known && seen.publishedAt <= known.publishedAt && !isRecordedHost(seen, known)) return [];
-    // Another pass may already have recorded the change back, from an earlier publication of the same host.
+    // Another pass may already have recorded the revert, from an earlier publication of the same host.
     const isChange = known && (known.address !== seen.address || (awayUntil ?? '') > known.changedAt);
     return { cache, isChange, host: known && !isChange ? { ...seen, changedAt: known.changedAt } : seen };
   });
@@ -93,7 +95,7 @@ export const withHosts = (note: RestartRecord, { services, hosts, now }: HostObs
   };
 };
 
-/** Whether a reading matches the recorded publication. */
+/** Whether an observed host matches the recorded publication. */
 export const isRecordedHost = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
   publishedAt === known.publishedAt && address === known.address;
 

@@ -113,8 +113,8 @@ export const problemPage = (subject: ServicePageContext, problem: ServiceProblem
 };
 
 /**
- * The page that is sent when all rollouts have finished. `stuck` lists the problems that this resolves, and `open`
- * lists the ones that remain.
+ * Builds the page that is sent when all rollouts have finished. It resolves `stuckProblems`, and lists `openProblems`
+ * as still unresolved.
  */
 export const servicesUpdatedPage = (
   subject: ServicePageContext,

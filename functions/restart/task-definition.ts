@@ -47,8 +47,8 @@ export const toPlainParameterNames = (cache: string, members: readonly PlainMemb
 export const membersWithHost: readonly PlainMember[] = [...hostMembers, ...addressMembers];
 
 /**
- * The plain parameters that the publication includes. Any other one does not exist yet, is left over from an old
- * cluster, or belongs to the user.
+ * Returns the plain parameters that the publication includes. Any other plain parameter does not exist yet, is left
+ * over from an old cluster, or belongs to the user.
  */
 export const publishedMembers = ({ host }: Publication): readonly PlainMember[] =>
   membersWithHost.filter((member) => host?.members?.includes(member) ?? true);

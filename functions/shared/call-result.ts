@@ -3,7 +3,10 @@ import { plainLine } from '../contract/plain-line.ts';
 import type { CallResult } from '../ports.ts';
 import { describeFailure, getErrorMessage, isNetworkFailure, plainMessage } from './errors.ts';
 
-/** What a failed call proves about the remote side: `dark` (unreachable), `refused` (alive) or `unknown` (nothing). */
+/**
+ * What a failed call shows about the remote service: `dark` means unreachable, `refused` means that it rejected the
+ * call, and `unknown` is inconclusive.
+ */
 export type FailureKind = 'dark' | 'refused' | 'unknown';
 
 /** Whether an error code means that a policy denied the call. The same call may succeed for another principal. */
@@ -31,7 +34,7 @@ export const classifyCallFailure = (error: unknown): FailureKind => {
   return 'cause' in error ? classifyCallFailure(error.cause) : 'unknown';
 };
 
-/** Runs one call, and converts an error into what it proves about the remote side. Never rejects. */
+/** Runs one call and returns its value or a classified failure. Never rejects. */
 export const attempt = async <T>(call: () => Promise<T>): Promise<CallResult<T>> => {
   try {
     return { outcome: 'answered', value: await call() };

@@ -38,8 +38,7 @@ const remedyFor = (type: string): string =>
 /** Returns a line about the policy that denied a call, if the facts quote such a denial. */
 export const denialLines = (facts: readonly Advice[]): readonly string[] =>
   facts
-    // The note for an unreadable automation switch contains the AWS message, so quotations also count if they contain
-    // AWS's wording.
+    // The note for an unreadable automation switch quotes the AWS message, so quoted text is searched too.
     .map((fact) => print(unnamedDeployment, fact))
     .filter((fact) => fact.includes('not authorized'))
     .flatMap((fact) => describeBlockingPolicy(fact) ?? [])

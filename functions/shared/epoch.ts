@@ -9,9 +9,10 @@ import type { Region } from '../contract/region.ts';
  * Clients follow the highest epoch that they have ever seen, but a Region only knows the epochs that it can currently
  * read. Two rules close that gap:
  *
- * 1. A cutover uses `cutoverEpoch`. The clock raises it above any epochs that only clients remember.
- * 2. A Region that republishes itself adds 1. It may have been replaced without noticing, and must stay below its
- *    successor.
+ * 1. A cutover uses `getCutoverEpoch`, which derives the counter from the clock. The new epoch is therefore higher than
+ *    any epoch that only clients have cached.
+ * 2. A Region that republishes its own endpoint adds 1. It may have been replaced without noticing, so its epoch must
+ *    stay below its successor's.
  *
  * docs/safety.md guarantees this as N31 and lists the exceptions.
  */
@@ -25,9 +26,9 @@ export const highestEpoch = (epochs: readonly (Epoch | undefined)[]): Epoch | un
   epochs.reduce((high, epoch) => (epoch && (!high || compareEpochs(epoch, high) > 0) ? epoch : high), undefined);
 
 /**
- * Returns the next epoch for a Region, which is above every epoch that could be read. Each of the `unread` Regions may
- * have taken one unread epoch, one after another, so the new epoch is also above those. If this Region's name sorts
- * after all of theirs, it can share the last of those counters.
+ * Returns the next epoch for a Region, which is above every epoch that could be read. Each Region in `unreadRegions`
+ * may have used one more epoch, so the counter skips one value per Region. If this Region's name sorts after all of
+ * theirs, it can reuse the last of those counter values.
  *
  * The epoch is unique regardless of what other Regions do, because it contains this Region's name and this Region's
  * journal only accepts higher epochs. Undefined if the counter is exhausted.

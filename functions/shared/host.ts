@@ -7,7 +7,7 @@ export const normalizeHost = (host: string): string => host.toLowerCase().replac
 const serverlessHostPattern = /^([^.]+)-[^.-]+\.(?:public\.)?serverless\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
 const nodeHostPattern = /^(?:master\.|clustercfg\.)?([^.]+)\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
 
-/** Extracts the cluster id from an endpoint's host name. Undefined if it is not an ElastiCache host name. */
+/** Extracts the cluster ID from an endpoint's host name. Undefined if it is not an ElastiCache host name. */
 export const clusterIdFromHost = (host: string): string | undefined => {
   const name = normalizeHost(host);
   return (serverlessHostPattern.exec(name) ?? nodeHostPattern.exec(name))?.[1];
@@ -26,15 +26,15 @@ export const isEndpointOf = (replicationGroupId: string | undefined, host: strin
   replicationGroupId !== undefined && clusterIdFromHost(host) === replicationGroupId;
 
 /**
- * Whether a host name is any of this cluster's hosts, including its reader endpoint and individual nodes. Ids contain
- * no special characters.
+ * Whether a host name is any of this cluster's hosts, including its reader endpoint and individual nodes. IDs do not
+ * contain special characters.
  */
 export const isHostOfCluster = (id: string, host: string): boolean =>
   new RegExp(`^${id}(-ro|(-\\d{4})?-\\d{3})?$`).test(clusterIdFromHost(host.replace(/^replica\./, '')) ?? '');
 
 /**
- * Extracts the wanted hosts from text such as a URL, without duplicates. Nothing else is returned, because the text may
- * contain a password.
+ * Extracts the hosts that match the predicate from text such as a URL, without duplicates. Nothing else is returned,
+ * because the text may contain a password.
  */
 export const extractHosts = (text: string, isWanted: (host: string) => boolean): readonly string[] =>
   [...new Set(text.split(/[^\w.-]+/).map(normalizeHost))].filter(isWanted);

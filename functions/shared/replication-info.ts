@@ -34,7 +34,7 @@ export const parseReplicationInfo = (info: string): Replication => {
   const role = toRole(fields.get('role'));
   const position = fields.get(role === 'slave' ? 'slave_repl_offset' : 'master_repl_offset') ?? '';
   const stream = fields.get('master_replid') ?? '';
-  // A stream id has 40 hexadecimal digits, and a position counts bytes from zero. Implausible values are discarded.
+  // A replication ID has 40 hexadecimal digits, and an offset counts bytes from zero. Implausible values are discarded.
   const isKnown = /^[\w-]{1,64}$/.test(stream) && /^\d{1,15}$/.test(position);
   // This field only exists during a full resync. The primary is alive if its last bytes arrived less than 10 seconds
   // ago.

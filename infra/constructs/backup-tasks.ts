@@ -154,7 +154,7 @@ export const createMonitorFunctions = (
       may.changeJournal,
       may.noteInJournal,
       may.publishPages,
-      // Only pages need this. If a longer policy might not fit, pages omit the backup age.
+      // This grant is used only to show the backup age in pages. It is omitted if the longer policy might not fit.
       ...(context.config.fewerWakes === 'grouped' || !isLarge(context) ? [may.readBackups] : []),
     ],
   });

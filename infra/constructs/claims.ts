@@ -40,9 +40,9 @@ export const listRegionClaims = (context: RegionContext): readonly Claim[] => [
 ];
 
 /**
- * Exports each claim. Export names are unique per account and Region, so CloudFormation rejects the stack of a second
- * deployment. An output's ID depends only on the export name, so a renamed datastore keeps its output.
- * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-stack-exports.html
+ * Adds an export for each owned resource. Export names are unique per account and Region, so CloudFormation rejects the
+ * stack of a second deployment. An output's ID depends only on the export name, so a renamed datastore keeps its
+ * output. https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-stack-exports.html
  */
 export const exportClaims = (scope: Construct, context: RegionContext): void => {
   for (const exportName of new Set(listRegionClaims(context).map((claim) => claim.exportName))) {

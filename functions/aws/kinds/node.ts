@@ -7,7 +7,7 @@ import { ignoreError, requireField } from '../responses.ts';
 import { readGroup, readGroupEngine, readGroupMember, toEngine, toLogSettings } from './group.ts';
 
 /**
- * Standalone nodes. A restore creates a replication group, so once the node is deleted its id refers to that group.
+ * Standalone nodes. A restore creates a replication group, so once the node is deleted its ID refers to that group.
  * Every read throws if neither exists.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeCacheClusters.html
  */
@@ -31,8 +31,8 @@ export const readNode = async (client: ElastiCacheClient, id: string): Promise<C
 };
 
 /**
- * The node is also the reader, as in a single-node replication group. This keeps a plain parameter from retaining
- * another cluster's reader endpoint.
+ * The node is also the reader, as in a single-node replication group. Otherwise, the `reader` parameter would keep the
+ * previous cluster's endpoint.
  */
 export const readNodeMember = async (client: ElastiCacheClient, id: string): Promise<MemberView> => {
   const node = await describe(client, id);
@@ -59,8 +59,8 @@ export const isStandaloneNode = async (client: ElastiCacheClient, id: string): P
   (await describe(client, id)) !== undefined;
 
 /**
- * Undefined if the id refers to a replication group. A group created by a restore takes precedence, because Terraform
- * may recreate the deleted node, empty.
+ * Undefined if the ID refers to a replication group. A group created by a restore takes precedence, because Terraform
+ * may recreate the deleted node with no data.
  */
 const describe = async (client: ElastiCacheClient, CacheClusterId: string): Promise<CacheCluster | undefined> => {
   const command = new DescribeCacheClustersCommand({ CacheClusterId, ShowCacheNodeInfo: true });

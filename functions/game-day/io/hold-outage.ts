@@ -40,9 +40,9 @@ export type OutagePorts = FencePorts & Pick<Ports, 'journal' | 'parameters' | 'r
 export type GameDaySubject = DatastoreContext & { readonly day: GameDay };
 
 /**
- * Pauses the primary, pauses the secondary once it has the primary's last write, and then writes the plug (the write at
- * which the paused secondary stops replicating). In any other order, a promotion could lose acknowledged writes. Throws
- * `PlanChanged` if nothing remains paused.
+ * Pauses the primary, and then pauses the secondary once it has the primary's last write. Finally, makes the plug
+ * write, at which the paused secondary stops replicating. In any other order, a promotion could lose acknowledged
+ * writes. Throws `PlanChanged` if nothing remains paused.
  */
 export const beginOutage = async (ports: OutagePorts, subject: GameDaySubject & FenceSubject): Promise<HeldOutage> => {
   const { clock } = ports;
@@ -171,7 +171,7 @@ const recordPause = (
   held: HeldOutage,
 ): Promise<unknown> => {
   const { fence, call } = held;
-  // Clients wait until the publication, even if the old primary becomes a replica earlier.
+  // Clients cannot write until the new endpoint is published, even if the old primary becomes a replica earlier.
   const until = (fence.demotedAt && call?.publishedAt) ?? fence.loweredAt ?? new Date(fence.until).toISOString();
   const limit = new Date(Date.parse(fence.raisedAt) + getOutageLimit(datastore) * 1000).toISOString();
   const pause = {

@@ -25,8 +25,8 @@ interface MoveInput {
 }
 
 /**
- * Starts a switchover in the target Region, or reads its result. If the switchover was held for a transient reason, it
- * is restarted under a new name. Safe to retry, because each execution name starts only one execution.
+ * Starts a switchover in the target Region, or reads its result. If the switchover was blocked for a transient reason,
+ * it is restarted under a new name. Safe to retry, because each execution name starts only one execution.
  */
 export const movePrimary = async (ports: MovePorts, moveInput: MoveInput): Promise<GameDayMove> => {
   const { clock, rehearsal } = ports;

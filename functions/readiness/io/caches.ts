@@ -111,7 +111,7 @@ export interface RecordReadiness {
   readonly findings: readonly Finding[];
 }
 
-/** Only the Region that is published as the primary checks the DNS record. */
+/** Only the primary Region, according to the published endpoint, checks the DNS record. */
 export const checkDnsRecord = async (
   ports: ReadinessPorts,
   { observation, memory }: ReadinessInput,

@@ -102,7 +102,9 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
   );
 };
 
-/** Reported by a primary Region other than `home` after a day, because nobody fails back immediately. */
+/**
+ * Reports a primary that has been outside its home Region for more than a day. The delay allows time for a failback.
+ */
 export const checkHome: ReadinessCheck = async (_, input) => {
   const { here, readAt, datastore, incident } = input.observation;
   const home = datastore.gameDays?.home;

@@ -56,7 +56,8 @@ export const checkReach: ReadinessCheck = async (_, input) => {
   const { here, touch, published } = input.observation;
   const remote = valueIfAnswered(touch)?.remote;
   const primary = highestPublished(input.observation)?.primaryRegion;
-  // The test write went to the primary that this Region publishes, which may still be the old one after a failover.
+  // The test write went to the endpoint that this Region publishes, which may still be the old primary after a
+  // failover.
   const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
   if (!isStandby(input) || !isCurrent) return [];
   if (!remote || remote.wrote || remote.cutShort === 'working' || doCredentialsDiffer(input.observation)) return [];

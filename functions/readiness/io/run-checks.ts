@@ -47,7 +47,7 @@ const checks: readonly ReadinessCheck[] = [
   checkPromotionTried,
 ];
 
-/** For each check that rejects when a call fails: its finding and what it reads. The other checks never reject. */
+/** Maps each check that can reject to its finding and to the resource that it reads. The other checks never reject. */
 const fallible = new Map<unknown, readonly [Finding['reason'], reads: string]>([
   [checkDnsRecord, ['RecordConflict', 'the DNS record from Route 53']],
   [checkPaging, ['NobodyIsPaged', 'the topic subscriptions from SNS']],
@@ -85,7 +85,10 @@ export const checkReadiness = async (
 
 type ReadinessResult = Pick<RecordReadiness, 'isTtlTooLong'> & { readonly findings: readonly FailoverBlocker[] };
 
-/** The findings that a cutover or a game day may resolve, and whose checks cost no more than a read in this Region. */
+/**
+ * The findings that a cutover or a game day may resolve, and that can be rechecked with at most one read in this
+ * Region.
+ */
 const cheapChecks: ReadonlyMap<string, ReadinessCheck> = new Map<Finding['reason'], ReadinessCheck>([
   ['StandbyUnfit', checkCaches],
   ['NoStandby', checkCaches],

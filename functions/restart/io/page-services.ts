@@ -22,8 +22,8 @@ import type { RestartPass, RestartPorts } from './pass.ts';
 type PagingPorts = Pick<RestartPorts, 'clock' | 'pager' | 'parameters'>;
 
 /**
- * Pages services that are stuck or would fail to restart, and reports when a cache's services have picked up the new
- * endpoint.
+ * Sends a page for services that are stuck or would fail to restart, and reports when a cache's services have picked up
+ * the new endpoint.
  */
 export const pageServices = async (ports: PagingPorts, pass: RestartPass, note: RestartRecord): Promise<void> => {
   const stored = new Map(Object.entries(note.standing));
@@ -70,8 +70,8 @@ const findUnreachableRegion = (
 
 /**
  * A Region that is paused or has just recovered may publish a superseded host. Its services count as up to date only
- * once they have the latest one. The Region that reported the successor may stop responding, so the record remembers
- * it.
+ * once they have the latest host. The record stores that the host was superseded, because the Region that reported this
+ * may stop responding.
  */
 const isCurrent = async (
   ports: PagingPorts,

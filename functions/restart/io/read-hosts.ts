@@ -60,7 +60,7 @@ const readHost = async (
   const host = { address: getTaskAddress(parameter), region: parameter.primaryRegion, publishedAt: endpoint.at };
   // The first observation does not wait for the plain parameters, which may not exist until the first cutover.
   if (!known) {
-    // If an edit were recorded, its repair would count as a change.
+    // Ignore a manually edited parameter. If it were recorded, its repair would count as a change.
     const isEdited = hasForeignHost(parameter, (await read(getHostParameterName(parameter)))?.value);
     return isEdited
       ? undefined

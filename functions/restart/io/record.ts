@@ -9,7 +9,7 @@ import { fitToItemLimit } from '../fit-record.ts';
 /** Changes the restart record and returns the result. `change` runs again if another pass wrote in the meantime. */
 export type UpdateRestartRecord = (change: (note: RestartRecord) => RestartRecord) => Promise<RestartRecord>;
 
-/** An evacuation starts one pass per cache, and only one of them wins each round. */
+/** An evacuation starts one pass per cache, and only one of their writes succeeds in each round. */
 const maxAttempts = 20;
 const maxPauseMs = 200;
 

@@ -21,7 +21,7 @@ type WatchPorts = Pick<RestartPorts, 'clock' | 'ecs'>;
  * in ECS.
  */
 export const watchServices = async (ports: WatchPorts, pass: RestartPass): Promise<RestartRecord> => {
-  // The record is read first, so that a restart is never evaluated against a reading from before its call.
+  // The record is read first, so that a restart is never evaluated against ECS data from before its call.
   const before = await pass.updateRecord((note) => note);
   const all = listPublications(pass, before);
   const inspections = await Promise.all(pass.services.map((service) => inspect(ports, { pass, service, all })));

@@ -31,8 +31,8 @@ interface AlarmDependencies {
 }
 
 /**
- * With `fewerWakes`, the `checks-stopped` alarm opens an incident instead of a Region's dead man's switches, which fire
- * when the Region recovers from an outage. A longer evaluation would not help, because all of its periods could fall
+ * A Region's dead man's switches fire when the Region recovers from an outage. With `fewerWakes`, the `checks-stopped`
+ * alarm opens the incident in their place. A longer evaluation would not help, because all of its periods could fall
  * within the outage.
  *
  * CloudWatch can delay actions only for a composite alarm that waits for a suppressor. Such an alarm does not depend on

@@ -22,13 +22,13 @@ interface PageOptions {
 
 type PagedState = AlarmState.ALARM | AlarmState.INSUFFICIENT_DATA;
 
-/** Takes over paging for a dead man's switch, and opens an incident only if the state persists. */
+/** Handles paging for a dead man's switch, and opens an incident only if the state persists. */
 export type Delay = (alarm: AlarmBase, state: PagedState) => void;
 
 /**
- * Creates the function that adds paging actions. Every topic receives the alarm, except that the pager can be exempt
- * from composite alarms and can receive stopped checks through `delay`. The pager and chat also receive the `OK`, which
- * resolves the incident.
+ * Creates the function that adds paging actions. Every topic receives the alarm, with two exceptions for the pager:
+ * composite alarms can be excluded, and dead man's switches can be routed through `delay`. The pager and chat also
+ * receive the `OK`, which resolves the incident.
  */
 export const createPageAction =
   (

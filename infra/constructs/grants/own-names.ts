@@ -13,8 +13,8 @@ export const isLarge = (context: RegionContext): boolean =>
   datastoresInRegion(context).length > maxListedDatastores || hasManyCaches(context);
 
 /**
- * Whether each mutating grant lists its datastores and caches explicitly. A pattern would also match those of other
- * deployments. Only a large unnamed deployment uses patterns, because its stack may not have room for lists.
+ * Whether each mutating grant lists its datastores and caches explicitly. A pattern would also match the resources of
+ * other deployments. Only a large unnamed deployment uses patterns, because its stack may not have room for lists.
  */
 export const listsOwnNames = (context: RegionContext): boolean =>
   context.config.name !== undefined || !isLarge(context);
