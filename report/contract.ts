@@ -30,7 +30,7 @@ export type Figure = z.infer<typeof Figure>;
 export const Wait = z.strictObject({
   who: z.string(),
   from: Instant,
-  /** Absent if the wait had not ended. */
+  /** Absent if the downtime had not ended. */
   until: Instant.optional(),
   /** `clients` if the clients measured it themselves, or `run` if it is derived from the run's observations. */
   by: z.enum(['clients', 'run']),

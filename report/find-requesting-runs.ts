@@ -54,6 +54,6 @@ const getOutageBeginning = (main: RunRecord): number | undefined => {
   return outage?.lastGoodAt ?? outage?.firstBadAt;
 };
 
-/** A run that was held by a guard or by another run's lock did not request approval. */
+/** A run that was blocked by a guard or by another run's lock did not request approval. */
 const mayHaveRequestedApproval = ({ workflow, outcome, kept }: PastRun): boolean =>
   workflow === 'failover' && (outcome === 'failed' || ![undefined, 'ClaimRefused'].includes(Object(kept).heldBy));

@@ -70,7 +70,7 @@ export const readOtherRuns = async (
 };
 
 /**
- * The maximum number of other runs to show. More would add nothing, because a held run is started again every minute.
+ * The maximum number of other runs to show. A blocked run is restarted every minute, so more would only be repetition.
  */
 const maxOtherRuns = 10;
 

@@ -96,15 +96,15 @@ export interface DrillObservations {
 export interface ObservedClient {
   readonly name: string;
   /**
-   * Whether the client has the settings that docs/clients.md recommends. A client without them demonstrates what they
-   * prevent.
+   * Whether the client has the settings that docs/clients.md recommends. A client without them shows the problems that
+   * those settings prevent.
    */
   readonly isSetUp: boolean;
   readonly acknowledged: number;
   readonly lost: number;
   readonly writes: readonly { readonly at: number; readonly region: string }[];
   /**
-   * Each wait runs from the last write that one Region acknowledged to the first write that the next Region
+   * Each downtime runs from the last write that one Region acknowledged to the first write that the next Region
    * acknowledged.
    */
   readonly waits: readonly { readonly from: number; readonly to?: number | undefined }[];

@@ -102,7 +102,7 @@ const extractError = (event: HistoryEvent | undefined): Step['error'] => {
   return details && { Error: details.error ?? event?.type, Cause: details.cause };
 };
 
-/** Reads the input of the last state, which contains everything that the run had learned by the end. */
+/** Reads the input of the last state, which contains all the data that the run collected. */
 export const readLastState = async (client: SFNClient, executionArn: string): Promise<unknown> => {
   const command = new GetExecutionHistoryCommand({ executionArn, reverseOrder: true, maxResults: 100 });
   const { events = [] } = await client.send(command);

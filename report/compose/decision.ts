@@ -10,8 +10,8 @@ type EvidenceItem = Decision['evidence'][number];
 type DecidingCheck = Pick<Assessment, 'decision' | 'evidence'>;
 
 /**
- * Returns the deciding check and its evidence. A run checks again right before it calls ElastiCache, so an earlier
- * assessment is decisive only if the run ended with it. Undefined if the run made no assessment.
+ * Returns the deciding check and its evidence, or undefined if the run made no assessment. A run checks again right
+ * before it calls ElastiCache. An earlier assessment is therefore used only if it ended the run.
  */
 export const buildDecision = (facts: RunFacts): Decision | undefined => {
   const { assessment, promotion, outcome, record } = facts;

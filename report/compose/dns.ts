@@ -5,9 +5,8 @@ import { formatClockTime, formatElapsed, toIsoString } from '../format.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /**
- * Describes when DNS clients could follow a cutover. A run knows when it updated the DNS record or raised the takeover
- * flag. There is no record of when resolvers picked up the change, or of when `Reconcile` made a change that the run
- * could not make.
+ * Describes when DNS clients could follow a cutover. A run records when it updated the DNS record or raised the
+ * takeover flag. It does not record when resolvers picked up the change, or when `Reconcile` made the change later.
  */
 export const dnsLines = (
   facts: RunFacts,

@@ -5,8 +5,8 @@ import { backupLine } from './restore.ts';
 import { getPrimaryChange, type RunFacts } from './run-facts.ts';
 
 /**
- * Summarises lost writes, as estimated by the runs and as counted by clients. `isProven` means that a game day has
- * verified that the failover during its outage lost nothing, which that run itself cannot know.
+ * Summarises lost writes, as estimated by the runs and as counted by clients. `isVerifiedLossless` means that a game
+ * day verified that its failover lost no writes. The failover run cannot determine this itself.
  */
 export const summariseLoss = (
   runs: readonly RunFacts[],

@@ -67,7 +67,8 @@ const automatedRequesters: ReadonlyMap<string | undefined, string> = new Map([
 ]);
 
 /**
- * Identifies who started `what`. The reason is omitted for an automatic start, because the evidence explains it better.
+ * Identifies who started the operation. The reason is omitted for an automatic start, because the evidence explains it
+ * better.
  */
 export const describeStarter = ({ requestedBy: by, reason }: Start, what: string): Person => {
   const [who, did] = [
@@ -77,7 +78,7 @@ export const describeStarter = ({ requestedBy: by, reason }: Start, what: string
   return who === undefined ? toPerson(did, { by, reason }) : { who, did };
 };
 
-/** The sentence at the top of the report that says who started `what`. */
+/** Formats the sentence at the top of the report that says who started the operation. */
 export const starterLine = ({ requestedBy: by, reason }: Start, what: string): string => {
   const reasonText = filledIn(reason) && !automatedRequesters.has(by) ? `, with the reason “${reason}”` : '';
   return `${automatedRequesters.get(by) ?? displayName({ by })} started the ${what}${reasonText}.`;

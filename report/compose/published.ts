@@ -65,7 +65,9 @@ const toEndpoint = (version: PublishedVersion): Endpoint => {
   return { endpoint: `${configuration ?? primary}:${port}`, about: `${primaryRegion}, epoch ${epoch.counter}` };
 };
 
-/** Returns the DNS record change as reported by the run. No API exposes its time afterwards. */
+/**
+ * Returns the DNS record change as reported by the run. The time of the change cannot be read from any API afterwards.
+ */
 export const getDnsRecordChange = (facts: RunFacts, dnsTarget: string | undefined): Publication | undefined => {
   const [parameters, dns] = facts.publication ?? [];
   if (!dns || ('outcome' in dns && dns.outcome === 'not-configured')) return undefined;

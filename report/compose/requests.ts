@@ -64,8 +64,8 @@ const parseResponse = ({ error }: Step, sent: unknown): Pick<ReportedApproval, '
 };
 
 /**
- * Lists all approval requests of an outage, oldest first. Another run's request counts only until `main` made it
- * obsolete.
+ * Lists all approval requests of an outage, oldest first. A request from another run is treated as ended once `main`
+ * makes it obsolete.
  */
 export const listOutageApprovals = (main: RunFacts, others: readonly RunFacts[]): readonly ReportedApproval[] => {
   const calledAt = getCallTime(main);

@@ -15,7 +15,7 @@ export const getRestoreOutageStart = (run: RunRecord): number | undefined => {
   return since === undefined ? undefined : Date.parse(since);
 };
 
-/** Adds the period in which clients could not write to a restore report, as far as it is known. Pure. */
+/** Adds the write downtime to a restore report, as far as it is known. Pure. */
 export const withOutage = (report: Report, source: Source): Report => {
   const { sentences = [], figures = [], happenings = [], ...parts } = buildOutageParts(source);
   return {
@@ -34,7 +34,7 @@ const buildOutageParts = (source: Source): Parts => {
   const { inUse, isBesideRun } = report ?? state?.restore ?? {};
   if (state?.restore.test || state?.restore.dryRun || report?.asked?.test || report?.outcome === 'planned') return {};
   const isDown = inUse !== undefined && ['dead', 'refusing', 'unseen'].includes(inUse.condition);
-  // A drill knows when it cut off the Region.
+  // A drill records when it cut off the Region.
   const since = source.observed?.origin.at ?? getRestoreOutageStart(source.run);
   const cause = isDown ? [causeLine(inUse, getRestoreOutageStart(source.run))] : [];
   if (report?.outcome !== 'restored' && report?.outcome !== 'published')
@@ -58,7 +58,7 @@ const buildOutageParts = (source: Source): Parts => {
     ],
     figures: [buildFigure(outage)],
     happenings: listWaits(outage).map((wait) => toEvent(wait, outage, source)),
-    // Programs interpret these as the whole outage, so they are omitted if its start is unknown.
+    // Consumers of the JSON treat these fields as the whole outage, so they are omitted if its start is unknown.
     ...(outage.isStartKnown && { waits: listWaits(outage), stages: listStages(outage, source.run) }),
   };
 };
@@ -88,7 +88,7 @@ const findWritableTime = ({ endpoint, closedAt }: RestoreReport, { run, publishe
   const stepEnd = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
   const before = published[run.region]?.findLast(({ at }) => at < run.startedAt);
   const parameter = PublishedEndpoint.safeParse(parseJson(before?.value)).data;
-  // A cluster that reuses its predecessor's host name gets clients immediately, even during the warm-up.
+  // If the cluster reuses the previous cluster's host name, clients connect immediately, even during the warm-up.
   const isSameHost = parameter !== undefined && getTargetHost(parameter) === endpoint;
   return (isSameHost ? stepEnd('CheckCluster') : undefined) ?? stepEnd('PublishCache') ?? Date.parse(closedAt);
 };
@@ -136,7 +136,7 @@ const toEvent = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observe
   return { at: from, until, what: `${who} cannot write`, kind: 'trouble', ...(!observed && { detail }) };
 };
 
-/** Each stage lasts until the next one begins, so the stages add up to the longest wait. */
+/** Each stage lasts until the next one begins, so the stages add up to the longest downtime. */
 const listStages = (outage: Outage, run: RunRecord): Stage[] => {
   const { from, servedAt } = outage;
   const stepStart = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;

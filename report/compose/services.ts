@@ -20,7 +20,7 @@ interface ServiceRestarts extends RegionalServiceState {
   readonly restarts: readonly Restart[];
 }
 
-/** Adds a sentence for each service, its restarts in the timeline, and the longest restart to the report. Pure. */
+/** Adds the ECS restarts to the report: a sentence per service, timeline events, and the longest restart time. Pure. */
 export const withServices = (report: Report, source: Source): Report => {
   const all = hasMoved(report) ? listServiceRestarts(source) : [];
   if (all.length === 0) return report;
@@ -44,8 +44,8 @@ export const withServices = (report: Report, source: Source): Report => {
 };
 
 /**
- * The time at which the last service finished restarting. Undefined if the run did not restart any. Services in the
- * `lost` Region are excluded, because they went down with it and restart whenever it recovers.
+ * Returns the time at which the last service finished restarting, or undefined if the run did not restart any. Services
+ * in `failedRegion` are excluded, because they restart only when that Region recovers.
  */
 export const getLastRestartTime = (source: Source, lost: string | undefined): number | 'not known' | undefined => {
   const all = listServiceRestarts(source).filter(({ region }) => region !== lost);
@@ -104,7 +104,7 @@ const findPublicationWindow = (
   return from === undefined ? undefined : { from, to };
 };
 
-/** A failover knows only when the cache accepted writes again. Only a drill measures an application. */
+/** A failover records only when the cache accepted writes again. Only a drill measures the application's downtime. */
 const withoutRestart = (figure: Figure, { observed, run }: Source): Figure =>
   figure.name.endsWith('(RTO)') && !observed && run.workflow !== 'restore'
     ? { ...figure, note: [figure.note ?? [], 'excluding the ECS service restarts'].flat().join(', ') }

@@ -114,7 +114,7 @@ const movedVerdict = (facts: RunFacts, { from, to }: PrimaryChange, effects: Eff
 
 const isComplete = (facts: RunFacts): boolean => !getDnsFailure(facts) && listUnresolved(facts).length === 0;
 
-/** Lists the steps that the run could not complete, except for the DNS update, which `dnsLines` covers. */
+/** Lists the steps that the run could not complete, except for the DNS update, which `describeDnsCutover` covers. */
 const listUnresolved = (facts: RunFacts): string[] => {
   const { outcome, verification } = facts;
   const dnsFailures = verification?.differences.filter((_, index) => verification.differenceCodes?.[index]) ?? [];

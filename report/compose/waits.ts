@@ -25,7 +25,8 @@ export const listWriteWaits = (runs: readonly RunFacts[], { run, observed }: Sou
 };
 
 /**
- * Identifies the clients whose downtime a run knows. If it could not update the DNS record, that is not all clients.
+ * Describes the clients that the measured downtime applies to. If the run could not update the DNS record, DNS clients
+ * are excluded.
  */
 export const affectedClients = (isDnsLate: boolean): string =>
   isDnsLate ? 'Clients that read Parameter Store' : 'Clients';
@@ -41,8 +42,8 @@ export const otherClientsLines = (known: RunFacts, [wait]: readonly Wait[]): rea
 };
 
 /**
- * The period in which a game day paused writes for its outage. Its failover only estimates this, and there may not have
- * been a failover.
+ * Returns the period in which a game day paused writes. A failover run can only estimate this period, and there may not
+ * have been one.
  */
 export const getInjectedOutageWait = (record: RunRecord): Wait | undefined => {
   const { held, isOver } = parseGameDayRun(record).state?.movedAway ?? {};
@@ -57,13 +58,13 @@ const between = (from: number, to: number | undefined): Pick<Wait, 'from' | 'unt
   ...(to !== undefined && { until: toIsoString(to) }),
 });
 
-/** The longest wait in milliseconds. Undefined if there was none or if one has not ended. */
+/** Returns the longest downtime in milliseconds. Undefined if there was none or if one has not ended. */
 export const longestWaitMs = (waits: readonly Wait[]): number | undefined => {
   const lengths = waits.map(({ from, until }) =>
     until === undefined ? undefined : Date.parse(until) - Date.parse(from),
   );
-  const known = lengths.filter((ms) => ms !== undefined);
-  return known.length === 0 || known.length < lengths.length ? undefined : Math.max(...known);
+  const finished = lengths.filter((ms) => ms !== undefined);
+  return finished.length === 0 || finished.length < lengths.length ? undefined : Math.max(...finished);
 };
 
 /** Describes in one sentence how long clients could not write. */
@@ -78,6 +79,6 @@ export const waitLine = (waits: readonly Wait[]): string => {
   return `Clients could not write ${lengths.join(', and again ')}.`;
 };
 
-/** The longest wait that the clients measured themselves. */
+/** Returns the longest downtime that the clients measured themselves. */
 export const longestMeasured = (waits: readonly Wait[]): Wait | undefined =>
   waits.find((wait) => wait.by === 'clients' && longestWaitMs([wait]) === longestWaitMs(waits));

@@ -13,7 +13,7 @@ export const list = (lines: readonly string[]): JSX.Element | undefined =>
         lines.map((text) => h('li', null, text)),
       );
 
-/** `heads` maps each column title to its width in percent. */
+/** `columnWidths` maps each column title to its width in percent. */
 export const table = (
   heads: Readonly<Record<string, number>>,
   rows: readonly (readonly ComponentChildren[])[],

@@ -46,8 +46,8 @@ const getHeading = ({ rehearsal, verdict }: Report): string =>
   rehearsal ? `${rehearsals[rehearsal].label}: ${verdict.headline}` : verdict.headline;
 
 /**
- * The ribbon stays at the edge of the window and of every printed page, so that no excerpt can be mistaken for evidence
- * from AWS.
+ * The ribbon stays visible on screen and on every printed page, so that an excerpt cannot be mistaken for a real AWS
+ * run.
  */
 const ribbon = ({ rehearsal }: Report): JSX.Element | undefined =>
   rehearsal && h('aside', { class: 'ribbon' }, `${rehearsals[rehearsal].label}: AWS was simulated`);

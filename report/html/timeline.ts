@@ -10,8 +10,8 @@ export const timeline = ({ happenings, origin, runs, writtenAt }: Report): JSX.E
   // A failed Region may copy the parameter hours later. Such an event is drawn at the edge to keep the axis short.
   const end = Date.parse(runs[0]?.endedAt ?? writtenAt) + axisMarginMs;
   const isEarly = (at: string): boolean => Date.parse(at) <= end;
-  // A restart outlasts the run by minutes, and clients wait for it, so it extends the axis. An alarm can stay active
-  // for hours after clients recover, so it does not.
+  // A restart can end minutes after the run and delays clients, so it extends the axis. An alarm does not extend the
+  // axis, because it can stay active for hours after clients recover.
   const instants = happenings
     .filter(({ at }) => isEarly(at))
     .flatMap(({ at, until = at, kind }) => (kind === 'work' || isEarly(until) ? [at, until] : [at]));
