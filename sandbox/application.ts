@@ -28,7 +28,7 @@ export interface Task {
 export interface Listener {
   readonly onStart?: (task: Task) => void;
   readonly onLine?: (task: Task, line: string) => void;
-  /** `how` describes the exit, and is undefined if ECS stopped the task. */
+  /** `exitReason` is undefined if ECS stopped the task. */
   readonly onEnd?: (task: Task, how: string | undefined) => void;
 }
 
@@ -131,7 +131,8 @@ export class Application {
   }
 
   /**
-   * Local processes do not belong to a Region. If they kept running, a lost Region could still reach the other Region.
+   * Suspends the tasks of a Region that is down. They are local processes, so they could otherwise still reach the
+   * other Region.
    */
   #freezeLostRegions(): void {
     for (const [{ region }, group] of this.#running)

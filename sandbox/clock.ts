@@ -50,9 +50,9 @@ export class AdjustableClock implements Clock {
   advance(ms: number): void {
     this.lead[0] = (this.lead[0] ?? 0) + ms;
     const now = this.now();
-    const due = [...this.#timers].filter((timer) => timer.due <= now).sort((a, b) => a.due - b.due);
+    const dueTimers = [...this.#timers].filter((timer) => timer.due <= now).sort((a, b) => a.due - b.due);
     for (const timer of this.#timers) this.#arm(timer);
-    for (const timer of due) this.#fire(timer);
+    for (const timer of dueTimers) this.#fire(timer);
   }
 
   #arm(timer: Timer): void {

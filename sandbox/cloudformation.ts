@@ -11,7 +11,7 @@ export type { DeployedResource, DeployedStack } from './cloudformation/stack.ts'
 /**
  * Deploys the cloud assembly in `directory` as CloudFormation would: each stack to its Region, with intrinsic functions
  * resolved and resources created in dependency order. Anything unsupported throws a `SandboxError` that includes the
- * stack, logical id and type. `existing` lists the account's other stacks.
+ * stack, logical id and type. `existingStacks` lists the account's other stacks.
  */
 export const deployAssembly = async (
   directory: string,

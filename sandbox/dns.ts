@@ -66,9 +66,9 @@ const bindBoth = async (
   await once(tcp, 'listening');
   const address = tcp.address();
   const udp = createSocket('udp4');
-  udp.on('message', (query, { port: from, address: to }) => {
+  udp.on('message', (query, { port: remotePort, address: remoteAddress }) => {
     const reply = answer(query);
-    if (reply) udp.send(reply, from, to);
+    if (reply) udp.send(reply, remotePort, remoteAddress);
   });
   try {
     udp.bind(typeof address === 'object' && address ? address.port : port, host);
@@ -90,7 +90,7 @@ const createChangeRecorder = (history: History) => {
     const serialised = JSON.stringify([resolution.rcode, resolution.answers]);
     if (last.get(question) === serialised) return;
     last.set(question, serialised);
-    const answers = resolution.answers.map((answer) => `${answer.name} ${answer.type} ${JSON.stringify(answer.data)}`);
+    const answers = resolution.answers.map((record) => `${record.name} ${record.type} ${JSON.stringify(record.data)}`);
     const detail = { question, rcode: resolution.rcode, answers };
     history.append({ kind: 'effect', name: 'dns:AnswerChanged', detail });
   };

@@ -121,8 +121,8 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
   };
 };
 
-const untilDueMs = ({ everyMs, timesOfDayMs }: ScheduleSpec, now: number): number =>
-  timesOfDayMs ? Math.min(...timesOfDayMs.map((time) => dayMs - ((now + dayMs - time) % dayMs))) : everyMs;
+const untilDueMs = ({ everyMs, timesOfDayMs: fireTimes }: ScheduleSpec, now: number): number =>
+  fireTimes ? Math.min(...fireTimes.map((time) => dayMs - ((now + dayMs - time) % dayMs))) : everyMs;
 
 const describeSchedules = (schedules: Iterable<ScheduleSpec>): string =>
   `there are ${[...schedules].map(({ name, region }) => `${name} (${region})`).join(', ') || 'none'}`;

@@ -6,8 +6,8 @@ import type { Environment } from '../aws/services/ecs/model.ts';
 
 /**
  * Writes trust stores to `folder` and returns the environment variables that make a program trust the sandbox's CA.
- * Most of these variables replace the default trust store, so the files also include the public CAs and any CAs from
- * `inherited`.
+ * Most of these variables replace the default trust store, so the files also include the public CAs and any inherited
+ * CAs.
  */
 export const createTrustEnvironment = (authority: string, { folder, inherited }: TrustOptions): Environment => {
   const inheritedCertificates = [inherited.SSL_CERT_FILE, inherited.NODE_EXTRA_CA_CERTS].flatMap(readCertificates);

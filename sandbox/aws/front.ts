@@ -35,7 +35,7 @@ const GLOBAL_SERVICE_REGIONS: Readonly<Record<string, string>> = { route53: 'us-
 /** Returns the Region whose endpoint serves this service's clients in `region`. */
 export const getServingRegion = (service: string, region: string): string => GLOBAL_SERVICE_REGIONS[service] ?? region;
 
-/** Builds the front end, which is the single entry point for every AWS request in the sandbox. */
+/** Builds the gateway, which is the single entry point for every AWS request in the sandbox. */
 export const createFront = (options: FrontOptions): Front => {
   const { network, history, account, clock } = options;
   const services = new Map<string, Service>(options.services.map((service) => [service.id, service]));

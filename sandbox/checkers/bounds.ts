@@ -6,16 +6,16 @@ export const bounds = {
   acknowledgement: 1_000,
   /** Time from the test writes of a pass until it publishes. */
   overtaken: 5_000,
-  /** How long a Region is allowed to miss a change in another Region that it can read. */
+  /** The maximum time for a Region to detect a change in another Region that it can read. */
   news: 60_000,
   /** Replication that lasts this long moves the offset between two checks, because Redis pings replicas every 10 s. */
   visibleFlow: 15_000,
-  /** How long an invocation can keep running after its end was recorded. The product uses the same limit for claims. */
+  /** How long an invocation can keep running after its end was recorded. The product uses the same limit for locks. */
   afterlife: 60_000,
   /** Time from the end of the last fault until everything is consistent or a page reports the difference. */
   convergence: 15 * 60_000,
   /**
-   * Time from publishing until DNS takeover completes. Covers a dead run's claim, a `Reconcile` pass and the health
+   * Time from publishing until DNS takeover completes. Covers a crashed run's lock, a `Reconcile` pass and the health
    * check.
    */
   takeover: 4 * 60_000,

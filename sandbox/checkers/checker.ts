@@ -28,8 +28,8 @@ export interface Checker {
 
 /**
  * A run as observed by the sandbox. The sandbox writes the entries, not the code under test. The exceptions are the
- * `log`, `page` and `decision` kinds, which contain that code's output and are used for guarantees about its messages.
- * `sandbox/history.ts` documents the members of each kind.
+ * `log`, `page` and `decision` entries, which contain that code's output. `sandbox/history.ts` documents the members of
+ * each kind.
  */
 export interface RunRecord {
   readonly entries: readonly Entry[];
@@ -58,8 +58,7 @@ export interface GroundTruth {
   /** The values that hostile inputs contained instead of an identifier. Compared as text. */
   readonly hostile?: readonly string[];
   /**
-   * Whether the run continued until every function and workflow was idle, so that anything unfinished will never
-   * finish.
+   * Whether the run continued until every function and workflow was idle. If so, anything unfinished will never finish.
    */
   readonly settled?: boolean;
   /** Whether alarms were only evaluated on demand, in which case an alarm that did not fire proves nothing. */

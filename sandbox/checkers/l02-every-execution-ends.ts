@@ -73,7 +73,8 @@ const wasReportedRecently = (record: RunRecord, { ended, region, trigger }: Run)
 };
 
 /**
- * An invalid request or a gdf dry run shows the error in its result, and an operator who stopped a run already knows.
+ * No page is needed for an invalid request or a gdf dry run, whose result shows the error, or for a run that an
+ * operator stopped.
  */
 const needsNoPage = ({ ended, name }: Run): boolean =>
   isGdfDryRun(name) ||
@@ -107,7 +108,8 @@ const checkEndedRun = (record: RunRecord, run: Run): string | undefined => {
 };
 
 /**
- * Matches the override, or the text of a page for a cache that is down or full, or for a run that another Region beat.
+ * Matches the override, or the page for a cache that is down or full, or the page for a run that lost a race with
+ * another Region.
  */
 const overrideOrRemedy = /"override"|so it cannot take over|A failover does not help|another Region was faster/;
 

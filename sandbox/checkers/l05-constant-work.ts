@@ -43,15 +43,18 @@ const isHourly = (call: Entry): boolean =>
   (call.name === 'dynamodb:GetItem' && JSON.stringify(call.detail?.input ?? '').includes('note#rehearsed'));
 
 /**
- * The number of reads per datastore that can vary between passes. They depend on the claim, the intent and the
- * published record: the automation switch is read before each change, and so are the members that a record points to.
+ * The number of reads per datastore that can vary between passes, depending on the lock, the intent and the published
+ * record. Before each change, a pass reads the automation switch and the members that the record points to.
  */
 const READ_TOLERANCE = 12;
 
 /** A waiting pass polls for 45 s, with a 5 s pause before each read. */
 const polling = { pauseMs: 5000, reads: 9 };
 
-/** Removes the trailing polling reads from a pass. A wait can end with a nudge, followed by another wait. */
+/**
+ * Removes the trailing polling reads from a pass. A wait can end with a trigger from another Region, followed by
+ * another wait.
+ */
 const withoutPolling = (calls: readonly Entry[]): readonly Entry[] => {
   const polls = calls.filter((call, index) => call.at - (calls[index - 1]?.at ?? call.at) >= polling.pauseMs);
   const excluded = polls.slice(-polling.reads);
@@ -87,8 +90,8 @@ const coversAllDatastores = ({ config }: RunRecord, calls: readonly Entry[]): bo
 };
 
 /**
- * Every pass reads all of these. A failed pass can leave calls unsent, which its frozen process then sends during the
- * next invocation. If that invocation only responds to another Region, it is not a valid baseline.
+ * Every pass makes all of these reads. A failed pass can leave calls unsent, and its frozen process sends them during
+ * the next invocation. If that invocation only responds to another Region, it is not a valid baseline.
  */
 const sources = [
   'elasticache:DescribeGlobalReplicationGroups',

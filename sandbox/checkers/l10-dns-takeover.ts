@@ -13,7 +13,7 @@ import {
 } from './reading/publications.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
 
-/** Whether a function in the takeover Region published that Region as the new primary, with the configured endpoint. */
+/** Whether a function in the takeover Region published that Region's configured endpoint as the new primary. */
 const isTakeover = ({ ours, region, named, record, before }: EndpointWrite): boolean =>
   ours &&
   record?.primaryRegion === region &&
@@ -32,8 +32,8 @@ const isInterference = (entry: Entry, region: string): boolean =>
         !/^OK$|NotFound$/.test(detailText(entry, 'outcome')))));
 
 /**
- * Whether the control plane stayed down until `to` while the takeover Region was healthy, stayed published and was able
- * to act.
+ * Whether the control plane stayed down until `to`. During that time, the takeover Region must have been healthy and
+ * able to act, and its endpoint must have stayed published.
  */
 const wasTakeoverRequired = (record: RunRecord, { at: from, region, named }: EndpointWrite, to: number): boolean => {
   const s3 = getEntries(record, 'fault').filter(({ name, at }) => name.startsWith('s3:') && at <= to);

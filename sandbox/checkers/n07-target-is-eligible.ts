@@ -51,8 +51,8 @@ const isLossLimited = (record: RunRecord, promotion: Promotion): boolean =>
   promotion.intent?.kind !== 'switchover' && !wasWaivedByApprover(record, promotion, 'LossAboveLimit');
 
 /**
- * Whether an operator chose to promote a target that had lost its keys. Missing writes then say nothing about
- * replication.
+ * Whether an operator chose to promote a target that had lost its keys. In that case, missing writes do not indicate
+ * replication lag.
  */
 const wasKeyLossAccepted = (record: RunRecord, promotion: Promotion): boolean =>
   isOverridden(promotion, 'TargetUnfit') && hasLostKeys(record, promotion);

@@ -11,12 +11,12 @@ const toViolation = (what: string, at: number, entries: Violation['entries']): V
   ...(entries && { entries }),
 });
 
-/** A run can only take over a claim if its owner has yielded or is no longer running. */
+/** A run can take over a lock only if the lock is preemptible or its owner is no longer running. */
 const checkClaimTakeovers = (record: RunRecord): readonly Violation[] =>
   incidentChanges(record).flatMap(({ at, region, datastore, before, after, entry }) => {
     const { claim: old } = before;
     if (!isFromProduct(entry) || !old || !after.claim || old.owner === after.claim.owner || old.yielding) return [];
-    // After a repair, `Reconcile` returns the claim to the run that yielded it.
+    // After a repair, `Reconcile` returns the lock to the run that it preempted.
     if (old.owner === `reconcile/${findCausingCall(record, entry)?.detail?.invocation}`) return [];
     if (getOwnerStateAt(record, { region, claim: old, at }) !== 'alive') return [];
     const what = `at ${formatRunTime(record, at)} ${after.claim.owner} took the lock on ${datastore} in ${region} from ${old.owner}, which was still running and could not be preempted`;

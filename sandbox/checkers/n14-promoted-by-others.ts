@@ -12,7 +12,7 @@ const checkAdoptions = (record: RunRecord): readonly Violation[] =>
     if (intent.kind !== 'adopt' && intent.kind !== 'first') return [];
     const roles = rolesDuring(record, datastore, { from: at - bounds.news, to: at });
     if (roles.some(({ primary, separated }) => primary === region || separated.has(region))) return [];
-    // A Region that only republishes itself is not adopting a promotion. N31 checks its epoch.
+    // A Region that only republishes its own endpoint is not adopting a promotion. N31 checks its epoch.
     if (before.epoch?.region === region && wasAheadOfApi(record, { datastore, region }, { from: at, to: at }))
       return [];
     if (before.epoch?.region === region && wasReplacementUndetectable(record, { at, region, datastore })) return [];

@@ -21,7 +21,7 @@ import { wasTouched, writableSince } from './reading/writes.ts';
 interface Claim {
   readonly at: number;
   readonly datastore: string;
-  /** `by` is the publishing Region, and `region` is the Region that it publishes as primary. */
+  /** `by` is the Region that publishes, and `region` is the Region whose endpoint it publishes as the primary. */
   readonly by: string;
   readonly region: string;
 }
@@ -83,8 +83,8 @@ const checkParameters = (record: RunRecord): readonly Violation[] =>
   });
 
 /**
- * A cache under `backups` has no roles. Its home Region is published first, and a restore publishes its own Region.
- * Otherwise, a Region only copies what the referenced Region has published.
+ * A cache under `backups` has no roles. The home Region's endpoint is published first, and a restore publishes its own
+ * Region's endpoint. Any other write must be a copy of what the referenced Region has published.
  */
 const findCacheProblem = (record: RunRecord, written: EndpointWrite<Publisher>): string | undefined => {
   const { at, region, named, record: published } = written;

@@ -13,7 +13,7 @@ const getContendedState = (item: unknown): string => {
   return JSON.stringify([claim, intent, epoch]);
 };
 
-/** A dry run can write to the journal, but not a claim, an intent or an epoch. */
+/** A dry run can write to the journal, but must not change the lock, the intent or the epoch. */
 const isChange = ({ name, detail }: Entry, mode: string): boolean =>
   mutatingEffect.test(name) ||
   (mode === 'dry-run' &&

@@ -5,8 +5,8 @@ import { listSeparations, rolesAt, type Separation } from './reading/roles.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
 
 /**
- * Whether a primary accepts writes, and the Region could reach it or received its data throughout the maximum evidence
- * age.
+ * Whether the primary was healthy: it accepts writes, and the Region could reach it or received its data throughout the
+ * evidence window.
  */
 const isAlive = (record: RunRecord, { at, region, named: { name } }: Separation, primary: string): boolean => {
   const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });

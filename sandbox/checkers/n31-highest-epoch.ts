@@ -23,8 +23,8 @@ const listFirstPublications = (record: RunRecord, datastore: string): readonly F
     .filter(({ epoch }, index, all) => all.findIndex((each) => sameEpoch(each.epoch, epoch)) === index);
 
 /**
- * A promotion first shows up in either writability or the role. An old primary that was never demoted only regains the
- * role.
+ * A promotion is first visible either as writability or as the role. An old primary that was never demoted is already
+ * writable, so only its role changes.
  */
 const getPromotionTime = (record: RunRecord, { at, region, named }: EndpointWrite): number =>
   getRoleHistory(record, named.name).findLast((roles, index, all) => {
@@ -42,7 +42,7 @@ const findOrderProblem = (
     return later.movedAt > earlier.at + skewMs ? 'below its predecessor' : undefined;
   }
   const roles = getRoleHistory(record, later.named.name).findLast(({ since }) => since <= later.at);
-  // A Region that is first published after it was replaced is one of the exceptions to the guarantee.
+  // The guarantee does not cover a Region whose endpoint is first published after the Region was replaced.
   const wasPublished = listFirstPublications(record, later.named.name).some(
     ({ region, at }) => region === later.region && at >= later.movedAt && at < earlier.at,
   );

@@ -29,7 +29,7 @@ export interface DeployContext {
   readonly region: string;
   readonly account: string;
   readonly targets: Targets;
-  /** Generates a name that is at most `maximum` characters long. */
+  /** Generates a name that is at most `maxLength` characters long. */
   readonly generatedName: (maximum: number) => string;
   /** Returns an asset's path, given its key in the assets bucket. */
   readonly asset: (objectKey: string) => string | undefined;

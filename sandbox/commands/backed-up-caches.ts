@@ -103,7 +103,7 @@ const publishedHost = (world: World, name: string): string | undefined => {
   return published?.primary ?? published?.configuration;
 };
 
-/** Clients keep the highest epoch, so an older epoch in a lost Region is ignored. */
+/** Clients keep the highest epoch, so an older epoch in a Region that is down is ignored. */
 const getLatestEndpoint = ({ regions, ssm }: World, name: string): PublishedEndpoint | undefined =>
   regions
     .flatMap(

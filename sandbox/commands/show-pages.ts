@@ -92,7 +92,7 @@ const formatBanner = (world: World, file: string | undefined): readonly Line[] =
   ];
 };
 
-/** The sandbox runs in real time. Without this line, it would appear to ignore the blackout. */
+/** The sandbox runs in real time. Without this line, the user could think that the blackout had no effect. */
 const waitLines = ({ config, elasticache }: World): readonly string[] => {
   const [first] = Object.values(config.datastores);
   return first

@@ -18,7 +18,7 @@ export interface Flags extends ConfigFlags {
   readonly outage?: true;
   /** Only tests the restore. */
   readonly test?: true;
-  /** Route 53's control plane stays up even though us-east-1 is lost. */
+  /** The Route 53 control plane stays up even though us-east-1 is down. */
   readonly route53Up?: true;
   /** The client with default settings connects through the proxy. */
   readonly proxy?: true;

@@ -109,7 +109,7 @@ const summariseClients = ({
 ];
 
 /**
- * A client's wait lasts from the last write that one Region acknowledged to the first write that another Region
+ * A client's downtime lasts from the last write that one Region acknowledged to the first write that another Region
  * acknowledged.
  */
 const findWaits = (writes: readonly Write[]): ObservedClient['waits'] =>
@@ -118,7 +118,7 @@ const findWaits = (writes: readonly Write[]): ObservedClient['waits'] =>
     return before && before.region !== region ? [{ from: before.at, to: at }] : [];
   });
 
-/** A client that never recovered is still waiting. */
+/** A client that never recovered has a downtime with no end. */
 const findOpenWait = (writes: readonly Write[], stoppedAt: number): ObservedClient['waits'] => {
   const last = writes.at(-1);
   return last && writes.every(({ region }) => region === last.region) && stoppedAt - last.at > RECENT_MS

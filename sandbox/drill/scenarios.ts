@@ -158,8 +158,8 @@ const scenarios: Readonly<Record<DrillKind, (context: DrillContext) => Promise<v
 const isFailedOver = (context: DrillContext): boolean => {
   const { world, scene, clients } = context;
   const { closed, promotionVisible } = findDrillMilestones(world.history.entries, scene);
-  const isOver = closed !== undefined && promotionVisible !== undefined;
-  return isOver && (scene.losesRoute53 || isInSync(context)) && clients.every(hasMoved);
+  const isComplete = closed !== undefined && promotionVisible !== undefined;
+  return isComplete && (scene.losesRoute53 || isInSync(context)) && clients.every(hasMoved);
 };
 
 const isInSync = ({ world, scene }: DrillContext): boolean =>

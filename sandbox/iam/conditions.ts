@@ -45,8 +45,8 @@ const evaluateCondition = (condition: Condition, request: Conditions): boolean |
   const compare = positive[name] ?? positive[negative[name] ?? ''];
   if (!compare || name === 'Null')
     return { unknown: `the sandbox does not evaluate the condition operator ${condition.operator}` };
-  const expected = condition.values.flatMap((value) => withVariables(value, request) ?? []);
-  const equals = (value: string) => expected.some((pattern) => compare(value, pattern));
+  const patterns = condition.values.flatMap((value) => withVariables(value, request) ?? []);
+  const equals = (value: string) => patterns.some((pattern) => compare(value, pattern));
   const accepts = name in negative ? (value: string) => !equals(value) : equals;
   if (found === undefined) return ifExists !== undefined || passesWithMissingKey(set, name);
   const values = typeof found === 'string' ? [found] : found;

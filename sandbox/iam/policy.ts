@@ -8,9 +8,9 @@ type Compile = (pattern: string) => RegExp;
 const memoise = (compile: Compile): Compile => {
   const compiled = new Map<string, RegExp>();
   return (pattern) => {
-    const known = compiled.get(pattern) ?? compile(pattern);
-    compiled.set(pattern, known);
-    return known;
+    const regex = compiled.get(pattern) ?? compile(pattern);
+    compiled.set(pattern, regex);
+    return regex;
   };
 };
 

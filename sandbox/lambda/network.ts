@@ -62,7 +62,7 @@ const recordsFor = (
   { name, type }: { name: string; type: string },
 ): Reply => {
   const { rcode, answers } = resolve(name, type, origin);
-  const records = answers.filter((handleQuery) => type === 'ANY' || handleQuery.type === type);
+  const records = answers.filter((record) => type === 'ANY' || record.type === type);
   if (records.length > 0) return { kind: 'records', records: records.map(({ data, ttl }) => ({ data, ttl })) };
   // A real resolver would look up external names on the internet. In the sandbox, they do not resolve.
   const code = rcode === 'NOERROR' ? 'ENODATA' : 'ENOTFOUND';

@@ -28,7 +28,7 @@ export const timeoutOutcome = (
 };
 
 /**
- * The outcome when the process exits during the invocation, with Lambda's error message. `killed` means that it was
+ * The outcome when the process exits during the invocation, with Lambda's error message. `killed` is true if it was
  * killed externally or ran out of memory.
  */
 export const exitOutcome = (

@@ -32,7 +32,7 @@ export interface LambdaPorts {
   readonly history: History;
   readonly network: Network;
   readonly account: string;
-  /** The URL of the sandbox's HTTP front end. Read when a worker starts. */
+  /** The URL of the sandbox's HTTP gateway. Read when a worker starts. */
   readonly endpoint: () => string;
   /** Resolves a name with the simulated DNS, following CNAMEs. */
   readonly resolve: (name: string, type: string, origin: Origin) => Resolution;

@@ -91,13 +91,13 @@ export const runInvocation = async (
   await dependencies.blackouts.waitForRecovery(attempt.spec.region);
   dependencies.working.add(attempt);
   try {
-    return await work(dependencies, attempt);
+    return await runAttempt(dependencies, attempt);
   } finally {
     dependencies.working.delete(attempt);
   }
 };
 
-const work = async (dependencies: InvocationDependencies, attempt: Attempt): Promise<InvocationResult> => {
+const runAttempt = async (dependencies: InvocationDependencies, attempt: Attempt): Promise<InvocationResult> => {
   const { ports, pool } = dependencies;
   const { spec, requestId } = attempt;
   const { name, region } = spec;

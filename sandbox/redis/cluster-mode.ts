@@ -77,7 +77,7 @@ const start = async (parts: ClusterDependencies, { primary, content = {}, data }
   const leaders = listRegionShards(endpoints, primary.region).map(({ leader }) => fleet.node(leader.node));
   for (const leader of leaders) await storeOwnedKeys(leader, content);
   const secondaryCount = listEndpointRegions(endpoints).length - 1;
-  // Without this wait, a Region could be lost before a secondary has the seed keys.
+  // Without this wait, a Region could go down before a secondary has the seed keys.
   for (const [index, { replicas }] of listRegionShards(endpoints, primary.region).entries())
     await leaders[index]?.control.wait(replicas.length + secondaryCount, 20_000);
 };

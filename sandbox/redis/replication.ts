@@ -33,7 +33,7 @@ export const allStarted = async <T>(starts: readonly Promise<T>[]): Promise<T[]>
   return await Promise.all(starts);
 };
 
-/** Polls every 25 ms in real time. Throws `RedisServerUnusable` with `failure` after 20 s. */
+/** Polls every 25 ms in real time. Throws `RedisServerUnusable` with `failureMessage` after 20 s. */
 export const waitForServers = async (condition: () => Promise<boolean>, failure: string): Promise<void> => {
   const deadline = performance.now() + 20_000;
   while (!(await condition())) {

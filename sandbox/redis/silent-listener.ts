@@ -11,7 +11,7 @@ export interface SilentListener {
 
 /**
  * Listens on the given addresses and then blocks its event loop, so that connections are never accepted. Once the
- * backlog is full, the kernel drops all further attempts, just like a lost Region.
+ * backlog is full, the kernel drops all further attempts, as happens when a Region is down.
  */
 const { addresses, flag }: SilentListener = workerData;
 const listening = addresses.map(

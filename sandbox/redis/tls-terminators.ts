@@ -19,7 +19,7 @@ const alwaysOpen = { open: () => true, onChange: () => () => {} };
 
 /**
  * Terminates TLS in front of each node, because servers do not support TLS on a Unix socket and may be built without
- * it. The terminators are behind the relays, so a handshake cannot cross a network partition. For a `serverless` cache,
+ * it. The terminators are behind the relays, so a handshake cannot cross a network partition. For a serverless cache,
  * they also check IAM tokens and respond to `INFO` as AWS does.
  */
 export const openTlsTerminators = async (

@@ -70,7 +70,7 @@ const attempt = async (state: State, current: Attempt): Promise<Step> => {
   } catch (reason) {
     if (scope.signal.aborted) throw scope.signal.reason;
     await raceWithAbort(scope.ports.alive(), scope.signal);
-    const failure = asFailure(reason, { name, entered: scope.trail });
+    const failure = asFailure(reason, { name, chain: scope.trail });
 
     const seconds = attempts.delaySeconds(state, failure, scope.ports.random);
     if (seconds === undefined) return await applyCatcher(state, failure, { name, input, scope, progress, context });
@@ -112,8 +112,9 @@ const declaredFailure = async (state: State, { input, context }: Visit): Promise
   const { Error: error, ErrorPath, Cause: cause, CausePath } = state;
   const names = { error, cause, 'error.$': ErrorPath, 'cause.$': CausePath };
   const resolved = await resolvePayloadTemplate(names, input, context);
-  const text = (key: string) => (isObject(resolved) && resolved[key] !== undefined ? String(resolved[key]) : undefined);
-  return new StateFailure(text('error'), text('cause'));
+  const getField = (key: string) =>
+    isObject(resolved) && resolved[key] !== undefined ? String(resolved[key]) : undefined;
+  return new StateFailure(getField('error'), getField('cause'));
 };
 
 const isObject = (value: Json): value is { readonly [key: string]: Json } =>
@@ -126,11 +127,11 @@ const buildContext = ({ name, scope, entered, attempts }: Attempt): Visit['conte
   Task: { Token: scope.ports.tokens.create() },
 });
 
-const asFailure = (reason: unknown, { name, entered }: { name: string; entered: Scope['trail'] }): StateFailure => {
+const asFailure = (reason: unknown, { name, chain }: { name: string; chain: Scope['trail'] }): StateFailure => {
   if (reason instanceof StateFailure && (reason.error !== 'States.Runtime' || reason.text?.startsWith('An error')))
     return reason;
   const text = reason instanceof StateFailure ? (reason.text ?? '') : String(reason);
-  const prefix = `An error occurred while executing the state '${name}' (entered at the event id #${entered.last}).`;
+  const prefix = `An error occurred while executing the state '${name}' (entered at the event id #${chain.last}).`;
   return new StateFailure('States.Runtime', `${prefix} ${text}`);
 };
 

@@ -34,7 +34,7 @@ const performTask = async (resource: string, resolved: ReadonlyMap<string, Json>
   events.scheduled(limits);
   const deadlines = new Deadlines(visit, limits);
   try {
-    const output = await raceWithAbort(executeCall(call, visit, { tell: events, deadlines }), deadlines.signal);
+    const output = await raceWithAbort(executeCall(call, visit, { events, deadlines }), deadlines.signal);
     const text = JSON.stringify(output);
     if (exceedsPayloadLimit(text)) throw dataLimitExceeded(visit.name);
     events.succeeded(text);
@@ -58,14 +58,14 @@ const parsePositiveSeconds = (seconds: Json | undefined): number | undefined => 
 };
 
 interface AttemptContext {
-  readonly tell: TaskEventWriter;
+  readonly events: TaskEventWriter;
   readonly deadlines: Deadlines;
 }
 
 const executeCall = async (
   call: TaskCall,
   { scope, context }: Visit,
-  { tell: events, deadlines }: AttemptContext,
+  { events, deadlines }: AttemptContext,
 ): Promise<Json> => {
   const token = call.waits ? getTaskToken(context) : undefined;
   const callback = token === undefined ? undefined : waitForCallback(token, scope, deadlines);
@@ -115,7 +115,7 @@ const waitForCallback = (token: string, scope: Visit['scope'], deadlines: Deadli
         close();
         reject(failure);
       },
-      heartbeat: () => deadlines.beat(),
+      heartbeat: () => deadlines.recordHeartbeat(),
     });
     return close;
   });
@@ -139,10 +139,10 @@ class Deadlines {
     this.signal = AbortSignal.any([scope.signal, this.#missed.signal]);
     this.over = AbortSignal.any([this.signal, this.#ended.signal]);
     this.#cancelTimeout = this.#after(limits.timeout, timedOut);
-    this.beat();
+    this.recordHeartbeat();
   }
 
-  beat(): void {
+  recordHeartbeat(): void {
     this.#cancelHeartbeat();
     this.#cancelHeartbeat = this.#after(this.#heartbeat, heartbeatMissed);
   }

@@ -30,7 +30,7 @@ export class TaskTokens {
     return `AQC${Buffer.from(bytes).toString('base64')}`;
   }
 
-  /** Registers a waiting task. The token's holder can complete the task until the returned function is called. */
+  /** Registers a waiting task. Anyone with the token can complete the task until the returned function is called. */
   open(token: string, task: WaitingTask): () => void {
     this.#waiting.set(token, task);
     return () => {

@@ -53,7 +53,7 @@ export const findDeployed = (
 
 const stripHash = (logicalId: string): string => logicalId.replace(/[0-9A-F]{8}$/, '');
 
-/** Issues role credentials. The front end identifies a caller by the access key that signed the request. */
+/** Issues role credentials. The gateway identifies a caller by the access key that signed the request. */
 export class Credentials {
   readonly byAccessKey = new Map<string, Principal>();
 

@@ -153,9 +153,9 @@ const isPortInUse = (host: string, port: number): Promise<boolean> =>
 let nextPort: number = Math.floor(Math.random() * 1000);
 
 /**
- * Returns a TCP port that was free a moment ago. It is below the ephemeral port range, because a lost Region releases
- * its port and needs it again later. Concurrent processes use different blocks of a thousand ports, so that one does
- * not take the port of another's lost Region.
+ * Returns a TCP port that was free a moment ago. The port is below the ephemeral range, because a Region releases its
+ * port while it is down and needs it again later. For the same reason, concurrent processes use different blocks of a
+ * thousand ports.
  */
 export const freePort = async (): Promise<number> => {
   const port = 10_240 + (process.pid % 22) * 1000 + (nextPort++ % 1000);

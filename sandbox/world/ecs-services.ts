@@ -4,7 +4,7 @@ import { listServicesInRegion } from '../../functions/contract/protected-caches.
 import type { ServiceRef, ServiceSettings } from '../aws/services/ecs/model.ts';
 import { hasClusterMode } from './layouts.ts';
 
-/** A configured service, set up as its owner would have done. */
+/** A configured ECS service, set up the way a user would set it up. */
 export interface PlannedService extends ServiceRef, Pick<ServiceSettings, 'secrets'> {
   /** The datastores and caches that list the service. */
   readonly caches: readonly string[];

@@ -34,7 +34,10 @@ export const watchCachesFirst = async ({ config, invoke }: World): Promise<void>
   for (const region of [...regions, ...regions]) await invoke(region, 'WatchCaches');
 };
 
-/** If a configuration never reaches that state, the sandbox starts anyway and its pages explain why. */
+/**
+ * If the endpoints are not published and replicating after this many rounds, the sandbox starts anyway and its pages
+ * explain why.
+ */
 const maxRounds = 20;
 
 /**

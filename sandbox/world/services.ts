@@ -125,7 +125,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
   };
 };
 
-/** Lists the services that clients can call through the front end. */
+/** Lists the services that clients can call through the gateway. */
 export const listFrontServices = (services: Services): readonly Service[] => [
   services.cloudwatch.service,
   services.dynamodb,

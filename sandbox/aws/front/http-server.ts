@@ -7,9 +7,9 @@ import type { Front, FrontServer } from './options.ts';
 const MAX_BODY_BYTES = 8 * 1024 * 1024;
 
 /**
- * Serves the front end over HTTP. The `x-sandbox-from` header specifies the simulated location that a request comes
- * from. The `date` response header uses simulated time. With system time, an SDK that uses the simulated clock would
- * detect clock skew and retry.
+ * Serves the gateway over HTTP. The `x-sandbox-from` header specifies the simulated location that a request comes from.
+ * The `date` response header uses simulated time. With system time, an SDK that uses the simulated clock would detect
+ * clock skew and retry.
  */
 export const listen = async (
   { handle }: Pick<Front, 'handle'>,
@@ -43,7 +43,7 @@ interface Exchange {
   readonly now: () => number;
 }
 
-/** Rejects if the front end rejects, in which case the caller drops the connection. */
+/** Rejects if the gateway rejects, in which case the caller drops the connection. */
 const serve = async (handle: Front['handle'], { incoming, outgoing, places, now }: Exchange): Promise<void> => {
   const disconnect = new AbortController();
   outgoing.once('close', () => disconnect.abort());

@@ -28,7 +28,7 @@ export interface FrontOptions {
   readonly stateMachineOf?: (taskToken: string) => string | undefined;
 }
 
-/** A running HTTP server for the front end. */
+/** A running HTTP server for the gateway. */
 export interface FrontServer {
   readonly url: string;
   /** Stops listening and drops every connection, including those that are waiting for a response. */
@@ -50,7 +50,7 @@ export type DirectCallResult =
   | { readonly output: unknown }
   | { readonly say: (request: WireRequest) => Promise<WireResponse> };
 
-/** The simulated AWS front end: every service and Region behind a single port. */
+/** The simulated AWS gateway, which serves every service and Region on a single port. */
 export interface Front {
   /**
    * Handles one request. If AWS would never respond (a Region outage, a network partition, a `timeout` fault), the

@@ -87,7 +87,7 @@ export const listDatastoreEntries = ({ config }: HasConfig): readonly DatastoreE
 export const findDatastoreByGroupId = (record: HasConfig, group: string): DatastoreEntry | undefined =>
   listDatastoreEntries(record).find(({ datastore }) => datastore.globalReplicationGroupId === group);
 
-/** Finds the Region of the member cluster with this id. If two Regions use the same id, prefers `near`. */
+/** Finds the Region of the member cluster with this id. If two Regions use the same id, returns `preferredRegion`. */
 export const findClusterRegion = ({ datastore }: DatastoreEntry, cluster: string, near = ''): string | undefined =>
   datastore.replicationGroups[near] === cluster
     ? near

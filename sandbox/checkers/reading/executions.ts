@@ -78,10 +78,10 @@ const indexRuns = memo((record) => {
 /** Lists all executions in start order. */
 export const listRecordedRuns = (record: RunRecord): readonly Run[] => [...indexRuns(record).values()];
 
-/** Extracts the execution name from an ARN, or from a claim owner, which appends `#` and the redrive count. */
+/** Extracts the execution name from an ARN or a lock owner. A lock owner ends with `#` and the redrive count. */
 export const extractRunName = (owner: string): string => owner.split(':').at(-1)?.split('#')[0] ?? owner;
 
-/** Finds an execution by name, ARN or claim owner. */
+/** Finds an execution by name, ARN or lock owner. */
 export const findRunByOwner = (record: RunRecord, region: string | undefined, owner: string): Run | undefined =>
   indexRuns(record).get(toKey(region, extractRunName(owner)));
 

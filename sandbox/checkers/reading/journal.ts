@@ -134,7 +134,7 @@ const indexEndTimes = memo((record) => {
   return new Map(ended.map((entry) => [detailText(entry, 'requestId'), entry.at]));
 });
 
-/** Whether a claim's owner was still running at the given time. `unknown` if the owner is not in the record. */
+/** Whether a lock's owner was still running at the given time. `unknown` if the owner is not in the record. */
 export const getOwnerStateAt = (
   record: RunRecord,
   { region, claim, at }: { region: string; claim: RecordedClaim; at: number },
@@ -147,7 +147,7 @@ export const getOwnerStateAt = (
   }
   const run = findRunByOwner(record, region, owner);
   if (!run) return 'unknown';
-  // A later redrive of the same execution has its own claim.
+  // A later redrive of the same execution has its own lock.
   const redrives = Number(owner.split('#')[1] ?? 0);
   const last = run.turns.findLast((turn) => turn.at <= at);
   return last !== undefined && (!last.running || last.redrives > redrives) ? 'dead' : 'alive';

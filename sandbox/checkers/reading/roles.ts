@@ -200,8 +200,8 @@ export const tookEffect = (record: RunRecord, { at, entry, named }: Promotion): 
 };
 
 /**
- * Whether a Region's cache was ahead of the ElastiCache API at any point in a window: it accepted writes after a
- * function's call, the group has two members, and the promotion had not been abandoned.
+ * Whether a Region's cache was ahead of the ElastiCache API at any point in a window. That is the case if it accepted
+ * writes after a function's call, the group has two members, and the promotion had not been abandoned.
  */
 export const wasAheadOfApi = (
   record: RunRecord,

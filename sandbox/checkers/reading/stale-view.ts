@@ -13,7 +13,7 @@ interface Observation {
 }
 
 /**
- * Whether a flapping link has kept ElastiCache from notifying an old primary of its successor. Its cluster still
+ * Whether a flapping link has kept ElastiCache from notifying an old primary of the new primary. The old cluster still
  * accepts writes and its API still reports it as primary, even though some calls between the Regions succeed
  * (docs/safety.md).
  */

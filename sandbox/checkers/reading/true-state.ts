@@ -162,7 +162,7 @@ const timeline = memo((record): readonly FaultState[] => {
 });
 
 const toTrueState = ({ words }: FaultState): TrueState => {
-  const has = (...tags: readonly string[]): boolean => tags.some((tag) => words.includes(tag));
+  const has = (...candidates: readonly string[]): boolean => candidates.some((tag) => words.includes(tag));
   const isUnreachable = (region: string): boolean => has(`dark ${region}`);
   const hasMemberFault = (kind: string, region: string, datastore: string): boolean =>
     has(`${kind} ${region}|${datastore}`, `${kind} ${region}|*`);

@@ -47,11 +47,14 @@ export const wasTouched = (
 };
 
 /**
- * Lists the writes that the replaced primary acknowledged while it was primary, oldest first. Omits writes whose loss
- * has another explanation: a later promotion, or nodes that restarted empty. A restart of the old primary counts until
- * the new primary becomes writable, because the new primary replicates from it until then. A restart of the new primary
- * counts from the time of the call. A restart only explains missing writes on the affected shards. An application flush
- * counts in the same periods, and only explains earlier writes.
+ * Lists the writes that the replaced primary acknowledged while it was primary, oldest first.
+ *
+ * Omits writes whose loss has another cause: a later promotion, a flush, or nodes that restarted with no data. A
+ * restart of the old primary counts until the new primary becomes writable, because replication continues until then. A
+ * restart of the new primary counts from the time of the call.
+ *
+ * A restart explains only the missing writes on the affected shards. An application flush counts in the same periods,
+ * and explains only earlier writes.
  */
 export const writesBefore = (record: RunRecord, { at, from, to, named }: Promotion): readonly AcknowledgedWrite[] => {
   const { name } = named;

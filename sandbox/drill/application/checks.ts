@@ -5,7 +5,9 @@ import { violationUnless } from '../observation.ts';
 import { findHostChanges, findRestarts, isRolloutCompletePage } from './history.ts';
 import type { ObservedApplication } from './observed.ts';
 
-/** Evaluates the unmodified application. It must not lose any write that was acknowledged before `keptUntil`. Pure. */
+/**
+ * Evaluates the unmodified application. It must not lose any write that was acknowledged before `durableUntil`. Pure.
+ */
 export const evaluateApplication = (observed: ObservedApplication, keptUntil: number): readonly DrillCheckResult[] => {
   const regionList = Object.keys(observed.services).join(' and ');
   const writes = observed.tasks.flatMap((task) => task.writes);

@@ -49,17 +49,18 @@ export class DrillApplication {
   }
 
   /**
-   * Whether the rollout has completed in each of these Regions, and each task is writing to the host that `from`
-   * publishes.
+   * Whether the rollout has completed in each of these Regions, and each task is writing to the host that the primary's
+   * Region publishes.
    */
   follows({ from, regions = this.regions }: RolloutTarget): boolean {
     const host = this.#getPublishedHost(from);
-    const writes = (region: string): boolean => {
+    const isWriting = (region: string): boolean => {
       const task = this.#application.tasks.findLast((each) => each.region === region);
       return task !== undefined && task.host === host && (this.#writes.get(task)?.length ?? 0) >= MIN_WRITES;
     };
     return (
-      this.regions.every((region) => !regions.includes(region) || writes(region)) && this.#application.isSteady(regions)
+      this.regions.every((region) => !regions.includes(region) || isWriting(region)) &&
+      this.#application.isSteady(regions)
     );
   }
 

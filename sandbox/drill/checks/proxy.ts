@@ -28,7 +28,7 @@ export const proxyFollowed: Check = {
 /** How long an acknowledgement that the primary sent before the outage can still be in flight. */
 const IN_FLIGHT_MS = 1000;
 
-/** A proxy cannot save a write that had not been replicated when its Region was lost. */
+/** A proxy cannot save a write that had not been replicated when its Region went down. */
 export const proxyLostNothing: Check = {
   name: 'proxy-lost-nothing',
   title: ({ scene }) => {

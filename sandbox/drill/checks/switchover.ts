@@ -11,8 +11,8 @@ export const nothingLost: Check = {
   title: () => 'no acknowledged write was lost, and the run proved it',
   violations: (observation) => {
     const lost = lostWrites(observation);
-    // The failover in a staged outage is `lossy`, because it is unaware of the pause. The game day's output has the
-    // proof.
+    // The failover in a staged outage reports `lossy`, because it is unaware of the pause. Only the game day's output
+    // shows that no writes were lost.
     const isProven = listRunOutputs(observation).some(({ outage }) => outage?.isLossless === true);
     const outcome = isProven
       ? 'lossless'

@@ -16,8 +16,8 @@ interface Options {
 const pauseMs = 100;
 
 /**
- * An application with the default ioredis settings, which docs/clients.md warns against. Its writes wait for the lost
- * Region without failing. When that Region recovers, the old primary acknowledges them before it is demoted.
+ * An application with the default ioredis settings, which docs/clients.md warns against. While a Region is down, its
+ * writes wait instead of failing. When that Region recovers, the old primary acknowledges them before it is demoted.
  */
 export class DefaultClient {
   readonly acknowledged: SessionWrite[] = [];

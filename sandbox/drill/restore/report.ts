@@ -23,7 +23,7 @@ export const serverlessCaveat =
 
 /** The result of a restore or a restore test. Only a real restore compares the keys. */
 export interface RestoreDrillOutcome extends Partial<Comparison> {
-  /** The Region that was lost. Absent in a test. */
+  /** The Region that went down. Absent in a test. */
   readonly lost?: string;
   readonly askedAt: number;
   readonly execution: string;

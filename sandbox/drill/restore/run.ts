@@ -129,10 +129,10 @@ export const loseAndRestore = async (scene: RestoreDrillContext): Promise<Restor
   const checks = [{ what: 'The run restored the cache', passed: run.outcome === 'restored', details: [run.reason] }];
   if (run.outcome !== 'restored') return { ...run, lost: home, checks };
   say(`The parameter points to ${standby}. Comparing every key`);
-  const found = await withPublishedClient(world, { cache, region: standby }, (client) =>
+  const comparison = await withPublishedClient(world, { cache, region: standby }, (client) =>
     compare(client, data, world.clock.now),
   );
-  const { expected, right, undead } = found;
+  const { expected, right, undead } = comparison;
   const what = `${formatNumber(right)} of ${formatNumber(expected)} unexpired keys have the correct value and TTL`;
   checks.push({ what, passed: expected > 0 && right === expected, details: [] });
   checks.push({
@@ -140,7 +140,7 @@ export const loseAndRestore = async (scene: RestoreDrillContext): Promise<Restor
     passed: undead === 0,
     details: undead === 0 ? [] : [`${counted(undead, 'expired key')} found`],
   });
-  return { ...run, ...found, lost: home, checks };
+  return { ...run, ...comparison, lost: home, checks };
 };
 
 const testRestore = async (scene: RestoreDrillContext): Promise<RestoreDrillOutcome> => {
@@ -192,8 +192,8 @@ const waitForResult = async (
 };
 
 /** Returns the time that ElastiCache took to create the cluster and load its data. */
-const getCreationMs = ({ history }: World, laterEntries: number): number => {
-  const after = history.entries.filter(({ at }) => at >= laterEntries);
+const getCreationMs = ({ history }: World, since: number): number => {
+  const after = history.entries.filter(({ at }) => at >= since);
   const requestedAt = after.find(({ name }) => /^elasticache:Create(ReplicationGroup|ServerlessCache)$/.test(name))?.at;
   const createdAt = after.find(({ name }) => name === 'elasticache:created')?.at;
   return requestedAt === undefined || createdAt === undefined ? 0 : createdAt - requestedAt;

@@ -35,8 +35,8 @@ export const replaceSockets = (route: Route): void => {
 };
 
 /**
- * The sandbox's front end uses plain HTTP, so connections to AWS skip TLS but still emit its events. Caches use real
- * TLS, with the sandbox's CA replacing the CAs that the function trusts.
+ * The sandbox's gateway uses plain HTTP, so connections to AWS skip TLS but still emit its events. Caches use real TLS,
+ * with the sandbox's CA replacing the CAs that the function trusts.
  */
 const replaceTls = (): void => {
   const connect = tls.connect;

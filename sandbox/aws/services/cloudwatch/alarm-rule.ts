@@ -96,7 +96,7 @@ const parseAlarmName = (tokens: Tokens): string => {
   return token.text;
 };
 
-const stateOf = (tokens: Tokens): StateValue => {
+const parseState = (tokens: Tokens): StateValue => {
   const word = tokens.shift()?.text.toUpperCase();
   if (word !== 'OK' && word !== 'ALARM' && word !== 'INSUFFICIENT_DATA')
     throw new SyntaxError(`expected ALARM, OK or INSUFFICIENT_DATA, got "${word ?? 'the end'}"`);
@@ -119,7 +119,7 @@ const parseAtLeast = (tokens: Tokens): AtLeast => {
   const percent = skip(tokens, '%');
   expect(tokens, ',');
   const negated = skip(tokens, 'NOT');
-  const state = stateOf(tokens);
+  const state = parseState(tokens);
   expect(tokens, ',');
   expect(tokens, '(');
   const alarms = [parseAlarmName(tokens)];
@@ -142,7 +142,7 @@ const parseUnary = (tokens: Tokens): AlarmRule => {
     expect(tokens, ')');
     return inner;
   }
-  const state = stateOf(tokens);
+  const state = parseState(tokens);
   expect(tokens, '(');
   const alarm = parseAlarmName(tokens);
   expect(tokens, ')');

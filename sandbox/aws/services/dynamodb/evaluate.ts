@@ -16,9 +16,9 @@ export const isObject = (value: unknown): value is DynamoJson =>
 export const toPlainItem = (item: Item): Record<string, unknown> =>
   Object.fromEntries(Object.entries(item).map(([name, value]) => [name, plainValue(value)]));
 
-const plainValue = (splitTypedValue: unknown): unknown => {
-  if (!isObject(splitTypedValue)) return splitTypedValue;
-  const [[type, value] = []] = Object.entries(splitTypedValue);
+const plainValue = (typedValue: unknown): unknown => {
+  if (!isObject(typedValue)) return typedValue;
+  const [[type, value] = []] = Object.entries(typedValue);
   if (type === 'N') return Number(value);
   if (type === 'NULL') return null;
   if (type === 'NS' && Array.isArray(value)) return value.map(Number);
@@ -136,9 +136,9 @@ const withValue = (item: Item, [name = '', ...rest]: readonly string[], value: u
 };
 
 const resolveOperand = (operand: Operand, item: Item, bound: Bindings): unknown =>
-  'value' in operand ? given(operand.value, bound) : getAtPath(item, operand.path, bound);
+  'value' in operand ? resolveValue(operand.value, bound) : getAtPath(item, operand.path, bound);
 
-const given = (placeholder: string, { values }: Bindings): unknown => {
+const resolveValue = (placeholder: string, { values }: Bindings): unknown => {
   if (placeholder in values) return values[placeholder];
   throw invalid(
     `Invalid ConditionExpression: An expression attribute value used in expression is not defined; attribute value: ${placeholder}`,

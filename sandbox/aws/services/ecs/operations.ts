@@ -30,7 +30,7 @@ export interface RegisteredService {
   readonly note: EcsServiceContext['note'];
 }
 
-/** The services of each cluster, by `clusterKey` and name. A cluster outlives its services. */
+/** The services of each cluster, by cluster key and name. A cluster outlives its services. */
 export type Clusters = Map<string, Map<string, RegisteredService>>;
 
 export const clusterKey = (region: string, cluster: string): string => `${region} ${cluster}`;

@@ -125,7 +125,7 @@ const reportNewRoles = (datastore: GlobalDatastore, promotion: Promotion): void 
   finish(datastore, promotion);
 };
 
-/** The group settles on schedule, even if the new primary's Region is lost in the meantime. */
+/** The group settles on schedule, even if the new primary's Region goes down in the meantime. */
 const settleLater = (
   datastore: GlobalDatastore,
   { target, isStuck }: { target: ClusterRef; isStuck: boolean },

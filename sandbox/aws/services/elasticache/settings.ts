@@ -83,8 +83,8 @@ export interface Behaviour {
   failoverWhilePrimaryDark: UnreachablePrimaryBehaviour;
   disassociateWhilePrimaryDark: UnreachablePrimaryBehaviour;
   /**
-   * According to the service model, this is rejected. It is unknown whether a member can escape a stuck promotion this
-   * way.
+   * According to the service model, this is rejected. It is unknown whether disassociation can release a member from a
+   * stuck promotion.
    */
   disassociateWhileModifying: 'refused' | 'allowed';
   /** The response to a FailoverGlobalReplicationGroup call that targets the current PRIMARY. */

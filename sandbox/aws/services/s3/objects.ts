@@ -41,7 +41,7 @@ export const getRegionalBucket = (
   return bucket;
 };
 
-/** The request as the front end passes it on, with the body fully read. */
+/** The request as the gateway passes it on, with the body fully read. */
 type BufferedPutRequest = Omit<PutObjectRequest, 'Body'> & { readonly Body?: Uint8Array };
 
 export const putObject =
